@@ -692,7 +692,9 @@ def view(at: View) -> str:
 
 def schema_text(schema: str | os.PathLike[str]) -> dict[str, str]:
     """The text of a schema, with the name of its file."""
-    if isinstance(schema, str) and ("\n" in schema or "{" in schema or schema.strip() in ("", "typed")):
+    if isinstance(schema, str) and (
+        "\n" in schema or "{" in schema or schema.strip() in ("", "typed")
+    ):
         return {"schema": schema}
     file = Path(schema)
     try:

@@ -78,6 +78,7 @@ export function SourceCard({ graph }: { graph: string }) {
                 {operation && <Link to={{ view: "operations", id: operation }}>Last operation</Link>}
                 {button(state === "paused" ? "Resume" : "Pause")}
                 {button("Rebuild")}
+                {state === "paused" && failure?.detail.includes("source migrate") && button("Migrate")}
             </header>
             {behind && (
                 <p>

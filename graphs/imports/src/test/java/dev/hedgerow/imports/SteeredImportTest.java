@@ -160,6 +160,11 @@ class SteeredImportTest {
     }
 
     @Test
+    void decimalCommaInTheFirstLineIsNoSeparator() throws IOException {
+        assertThat(file("a.csv", "id;1.453,02;name\n1;2,5;x\n").first(1).getFirst()).hasSize(3);
+    }
+
+    @Test
     void errorThatHidesTheRestOfAFileIsNotSkipped() throws IOException {
         assertThat(
                         violations(

@@ -58,7 +58,7 @@ public interface ChangeLog extends AutoCloseable {
     /** Empty if the log is lost. */
     Optional<Extent> extent();
 
-    /** Of the tables that the log covers now. */
+    /** Of the tables that the log covers now. Fails with LOCKED instead of waiting for DDL. */
     Map<String, Layout> layouts();
 
     /** Continues with the transactions from this position on. */
@@ -74,7 +74,7 @@ public interface ChangeLog extends AutoCloseable {
     void release(long position);
 
     /** The raw value of a cell, for a property of this type. */
-    Object value(ValueType type, Object cell);
+    @Nullable Object value(ValueType type, Object cell);
 
     @Override
     void close();

@@ -144,7 +144,7 @@ public final class FileSnapshot implements AutoCloseable {
             RowProblem first = found.losses().getFirst();
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,
-                    "%s, such as %s: correct the file"
+                    "%s, such as %s: correct the file. The files of a subdirectory are numbered in the order of their names"
                             .formatted(described(first), first.examples()));
         }
         found.problems().forEach(each -> notes.add(described(each)));
@@ -156,7 +156,16 @@ public final class FileSnapshot implements AutoCloseable {
                 .formatted(
                         problem.table(),
                         problem.column().isEmpty() ? "" : ", column " + problem.column(),
-                        problem.kind().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        switch (problem.kind()) {
+                            case CREATED_NODE ->
+                                    "a referenced node is missing, and gets only its key,";
+                            case NO_KEY, NO_END -> "a key is missing, so the row is left out,";
+                            default ->
+                                    problem.kind()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', ' ');
+                        },
                         problem.rows());
     }
 

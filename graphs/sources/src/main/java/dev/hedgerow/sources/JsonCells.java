@@ -5,7 +5,6 @@ import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.schema.Values;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Raw values for properties of the type {@code Json}. */
 public final class JsonCells {
@@ -13,16 +12,13 @@ public final class JsonCells {
 
     private JsonCells() {}
 
-    /**
-     * As raw values, JSON's null would be no value, and a string that looks like a document would
-     * be parsed.
-     */
-    public static Object raw(@Nullable Object tree) {
+    /** As a raw value, a string that looks like a document would be parsed. */
+    public static Object raw(Object tree) {
         if (tree instanceof String
                 && Values.typed(JSON, List.of(tree), "")
                         instanceof Values.Typed(Json(String list))) {
             return new Json(list.substring(1, list.length() - 1));
         }
-        return tree == null ? new Json("null") : tree;
+        return tree;
     }
 }

@@ -81,7 +81,8 @@ public final class TableRows {
 
     /** The raw values of the mapped columns among the cells of a log. */
     public Map<String, @Nullable Object> values(
-            Map<String, @Nullable Object> cells, BiFunction<ValueType, Object, Object> raw) {
+            Map<String, @Nullable Object> cells,
+            BiFunction<ValueType, Object, @Nullable Object> raw) {
         var values = new HashMap<String, @Nullable Object>();
         columns.forEach((name, property) -> {
             Object cell = cells.get(name);

@@ -172,11 +172,7 @@ public final class SourceUseCases {
                 refresh,
                 (principal, graph, branch) -> {
                     Actions.requireMain("refresh", branch);
-                    String id =
-                            authorizer
-                                    .branch(principal, "refresh a source", graph, branch)
-                                    .id()
-                                    .value();
+                    String id = steered(principal, graph, AccessLevel.ADMINISTER).id().value();
                     var _ = context.read(now -> SourceStore.SETTINGS.require(now, id));
                     return new RefreshSource.Request(id, false);
                 });
@@ -186,8 +182,12 @@ public final class SourceUseCases {
         return refresh;
     }
 
-    /** Starts the background work of this node. */
-    public void start() {
+    /**
+     * Starts the background work of this node, which leaves one of several workers to other
+     * operations.
+     */
+    public void start(int workers) {
+        context.workers().release(Math.max(0, workers - 2));
         sensor = Optional.of(new Sensor(refresh));
     }
 

@@ -28,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
         name = "source",
         description = "Follow a database or directory, so that a graph stays equal to it")
 public final class SourceCommands {
+    private static final String SAVE = "'hedgerow source plan --save FILE' writes the mapping";
     private static final String ADDRESS =
             "postgresql://USER@HOST/DATABASE, jdbc:DRIVER://USER@HOST:PORT/DATABASE, dynamodb://TABLE, s3://BUCKET/PREFIX, or a directory of the node. The password is in HEDGEROW_SOURCE_PASSWORD";
 
@@ -87,7 +88,9 @@ public final class SourceCommands {
                                     .writeValueAsString(plan.mapping())
                             + "\n");
         }
-        requireNoProblems(plan);
+        requireNoProblems(
+                plan,
+                save.map(file -> "edit %s, and pass it as --mapping".formatted(file)).orElse(SAVE));
         return session.answer(
                 plan,
                 _ -> {
@@ -96,11 +99,11 @@ public final class SourceCommands {
                 });
     }
 
-    private static void requireNoProblems(Source.Plan plan) {
+    private static void requireNoProblems(Source.Plan plan, String advice) {
         if (!plan.problems().isEmpty()) {
             throw HedgerowException.refused(
                     Failure.SCHEMA_INVALID,
-                    "The tables cannot be mapped as they are; 'hedgerow source plan --save FILE' writes the mapping",
+                    "The tables cannot be mapped as they are; " + advice,
                     plan.problems());
         }
     }
@@ -146,7 +149,7 @@ public final class SourceCommands {
             if (e.failure().filter(Failure.GRAPH_NOT_FOUND::equals).isEmpty()) {
                 throw e;
             }
-            requireNoProblems(session.node().sources().plan(request.upstream()));
+            requireNoProblems(session.node().sources().plan(request.upstream()), SAVE);
             session.node().graphs().create(graph, Schemas.TYPED);
         }
         return await(session.node().sources().add(graph, request));
@@ -154,7 +157,12 @@ public final class SourceCommands {
 
     @Command(name = "show", description = "Show a source with its freshness and last failure")
     int show(@Parameters(paramLabel = "GRAPH") String graph) {
-        return session.answer(session.node().sources().show(graph), this::print);
+        return session.answer(
+                session.node().sources().show(graph),
+                source -> {
+                    print(source);
+                    printFailure(source);
+                });
     }
 
     @Command(name = "list", description = "List the sources")
@@ -229,7 +237,10 @@ public final class SourceCommands {
                     (source.state().equals("paused")
                                     ? "The source is paused. "
                                     : "The source will try again. ")
-                            + fault.detail(),
+                            + fault.detail()
+                            + (fault.rows().isEmpty()
+                                    ? ""
+                                    : ". Correct the row or the rule and resume, resume with --skip, or add the source again with another mapping and --replace"),
                     fault.rows());
         }
         return session.answer(source, this::print);
@@ -263,6 +274,9 @@ public final class SourceCommands {
         table.print(session.terminal());
         source.notes().forEach(each -> session.print("Note: " + TextFormat.plain(each)));
         source.skipped().forEach(each -> session.print("Skipped: " + TextFormat.plain(each)));
+    }
+
+    private void printFailure(Source source) {
         source.failure()
                 .ifPresent(fault -> {
                     session.print(

@@ -76,15 +76,21 @@ public final class CsvSource implements RowSource {
 
     /**
      * The separator: a comma, unless the header has none and has a semicolon, tab or vertical bar.
+     * A comma in a number after one of these is a decimal mark.
      */
     private char separator(BufferedReader text) {
         try {
             text.mark(HEADER_MAX);
             boolean quoted = false;
             char found = ',';
+            boolean isNumber = false;
             for (int i = 0; i < HEADER_MAX - 1; i++) {
                 int c = text.read();
                 quoted ^= c == '"';
+                if (c == ',' && isNumber) {
+                    isNumber = false;
+                    continue;
+                }
                 if (c < 0 || (!quoted && (c == ',' || c == '\n' || c == '\r'))) {
                     found = c == ',' ? ',' : found;
                     break;
@@ -92,6 +98,7 @@ public final class CsvSource implements RowSource {
                 if (!quoted && found == ',' && (c == ';' || c == '\t' || c == '|')) {
                     found = (char) c;
                 }
+                isNumber = !quoted && (c == found || (isNumber && "-.0123456789".indexOf(c) >= 0));
             }
             text.reset();
             return found;

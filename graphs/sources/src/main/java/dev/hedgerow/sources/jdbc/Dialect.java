@@ -98,7 +98,7 @@ public interface Dialect {
                             Types.TIME,
                             Types.TIME_WITH_TIMEZONE ->
                             "String";
-                    case Types.DATE -> "Date";
+                    case Types.DATE -> columns.getColumnTypeName(i).equals("YEAR") ? "I64" : "Date";
                     case Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> "DateTime";
                     case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> "Blob";
                     default -> null;
@@ -114,10 +114,15 @@ public interface Dialect {
     /** The raw value of a cell. A timestamp without a zone is in UTC. */
     default @Nullable Object value(ResultSet row, int i, ValueType type) throws SQLException {
         if (row.getObject(i) == null) {
-            return null;
+            // not null for MySQL's 0000-00-00, which the graph then rejects
+            return row.getString(i);
         }
         return switch (type) {
-            case ValueType.Scalar.BOOL -> row.getBoolean(i);
+            // MySQL's boolean is a TINYINT
+            case ValueType.Scalar.BOOL ->
+                    row.getString(i).matches("-?([2-9]|[0-9]{2,})|-1")
+                            ? row.getString(i)
+                            : row.getBoolean(i);
             case ValueType.Scalar.BLOB -> new Blob(row.getBytes(i));
             case ValueType.Scalar.DATE -> row.getObject(i, LocalDate.class);
             case ValueType.Scalar.DATE_TIME ->

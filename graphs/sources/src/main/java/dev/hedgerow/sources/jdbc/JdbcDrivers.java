@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -81,6 +82,12 @@ public final class JdbcDrivers {
         Properties properties = properties(Optional.ofNullable(parts.group("query")));
         properties.setProperty("user", parts.group("user"));
         properties.setProperty("password", password);
+        if (parts.group("scheme").matches("jdbc:(mariadb|mysql)")) {
+            // the text protocol rounds a FLOAT to six digits, and a server could ask for files of
+            // the node
+            Map.of("useServerPrepStmts", "true", "allowLocalInfile", "false")
+                    .forEach(properties::putIfAbsent);
+        }
         return () -> {
             var session = new SqlSession(address, password, _ -> connect(parts, properties));
             return session.handTo(connection -> {

@@ -100,6 +100,12 @@ public final class SqlSession implements AutoCloseable {
             message = message.replace(password, "…");
         }
         message = message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX));
+        if (state.equals("55P03")) {
+            return HedgerowException.of(
+                    Failure.LOCKED,
+                    "A lock or an open transaction in %s is in the way: %s"
+                            .formatted(address, message));
+        }
         if (state.startsWith("28") || state.equals("08004")) {
             return HedgerowException.of(
                     Failure.INVALID_REQUEST,

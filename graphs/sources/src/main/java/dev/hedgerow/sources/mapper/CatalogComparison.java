@@ -89,6 +89,11 @@ public final class CatalogComparison {
             }
         }
         if (evolves || table.columns().isEmpty()) {
+            if (evolves && columns.size() < table.columns().size() && !unlisted.isEmpty()) {
+                drift.add(
+                        "%s would get %s, with the values of the database"
+                                .formatted(table.table(), unlisted.keySet()));
+            }
             columns.addAll(unlisted.values());
             notes.addAll(found.notes());
         } else {

@@ -59,6 +59,7 @@ final class PostgresDialect implements Dialect {
                             "name",
                             "citext",
                             "xml",
+                            "tsvector",
                             "time",
                             "timetz",
                             "interval",
@@ -85,7 +86,7 @@ final class PostgresDialect implements Dialect {
         statement.setObject(1, value, Types.OTHER);
     }
 
-    static Object parse(ValueType type, String text) {
+    static @Nullable Object parse(ValueType type, String text) {
         return switch (type) {
             case ValueType.Scalar.BOOL ->
                     text.equals("t") ? "true" : text.equals("f") ? "false" : text;
@@ -98,9 +99,12 @@ final class PostgresDialect implements Dialect {
                             ? new Blob(HexFormat.of().parseHex(text, 2, text.length()))
                             : text;
             case ValueType.Scalar.JSON ->
-                    JsonTree.parse(text)
-                            .map(tree -> JsonCells.raw(tree.root()))
-                            .orElseGet(text::strip);
+                    text.strip().equals("null")
+                            ? null
+                            : JsonTree.parse(text)
+                                    .map(JsonTree::root)
+                                    .map(JsonCells::raw)
+                                    .orElseGet(text::strip);
             case ValueType.ListOf list ->
                     text.startsWith("{") && !text.startsWith("{{")
                             ? elements(list.element(), text)

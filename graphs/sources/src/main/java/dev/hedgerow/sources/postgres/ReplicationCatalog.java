@@ -213,6 +213,6 @@ record ReplicationCatalog(SqlSession session) {
         return row.getBoolean(5)
                 ? Optional.empty()
                 : Optional.of(
-                        "the user may not publish it: let its owner CREATE PUBLICATION NAME, and add ?publication=NAME to the address");
+                        "the user may not publish it: let its owner CREATE PUBLICATION NAME FOR TABLE … WITH (publish_via_partition_root), and add ?publication=NAME to the address");
     }
 }

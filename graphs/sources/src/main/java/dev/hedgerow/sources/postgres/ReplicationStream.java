@@ -67,6 +67,7 @@ final class ReplicationStream implements ChangeLog {
 
     @Override
     public Map<String, Layout> layouts() {
+        catalog.session().execute("SET lock_timeout = '50ms'");
         return catalog.layouts(publication);
     }
 
@@ -160,7 +161,7 @@ final class ReplicationStream implements ChangeLog {
     }
 
     @Override
-    public Object value(ValueType type, Object cell) {
+    public @Nullable Object value(ValueType type, Object cell) {
         return PostgresDialect.parse(type, (String) cell);
     }
 

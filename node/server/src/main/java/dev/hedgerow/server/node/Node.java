@@ -126,7 +126,7 @@ public final class Node implements AutoCloseable {
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         store.endStartup();
-        useCases.sources().start();
+        useCases.sources().start(configuration.workers());
     }
 
     private static Egress egress(NodeConfiguration configuration) {

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Postgres;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,13 +104,13 @@ class PostgresSourceTest {
         String values =
                 """
                 true, -9223372036854775808, 0.1, 12345678901234567890123.45, '2026-02-28', '2026-03-01 08:00:00.123456+02', '2026-03-01 08:00',
-                '6ba7b810-9dad-11d1-80b4-00c04fd430c8', '{"b": [1, null], "a": "ü"}', '\\x00ff', ARRAY['a,b', 'NULL', '', 'q"\\'], 'sad', '1 day', '"[x"')
+                '6ba7b810-9dad-11d1-80b4-00c04fd430c8', '{"b": [1, null], "a": "ü"}', '\\x00ff', ARRAY['a,b', 'NULL', '', 'q"\\'], 'sad', '1 day', '"[x"', 'null')
                 """;
         sql(
                 """
                 CREATE TYPE mood AS ENUM ('sad');
                 CREATE TABLE "Odd things" (id serial PRIMARY KEY, a bool, b int8, c float8, d numeric(30,2), e date, f timestamptz, g timestamp,
-                  h uuid, i jsonb, j bytea, k text[], "l l" mood, m interval, n json);
+                  h uuid, i jsonb, j bytea, k text[], "l l" mood, m interval, n json, o jsonb);
                 INSERT INTO "Odd things" VALUES (1,
                 """
                         + values);
@@ -119,10 +121,10 @@ class PostgresSourceTest {
         assertThat(graph.commits("follow")).hasSize(1);
         assertThat(
                         graph.rows(
-                                "MATCH (t:OddThing) RETURN t.a, t.b, t.c, t.d, t.e, t.f, t.g, t.h, t.i, t.j, t.k, t.`l l`, t.m, t.n"))
+                                "MATCH (t:OddThing) RETURN t.a, t.b, t.c, t.d, t.e, t.f, t.g, t.h, t.i, t.j, t.k, t.`l l`, t.m, t.n, t.o IS NULL"))
                 .containsOnly(
                         "true|-9223372036854775808|0.1|12345678901234567890123.45|2026-02-28|2026-03-01T06:00:00.123456Z|2026-03-01T08:00:00Z|"
-                                + "6ba7b810-9dad-11d1-80b4-00c04fd430c8|{\"a\":\"ü\",\"b\":[1,null]}|AP8=|[\"a,b\",\"NULL\",\"\",\"q\\\"\\\\\"]|sad|P1D|[x");
+                                + "6ba7b810-9dad-11d1-80b4-00c04fd430c8|{\"a\":\"ü\",\"b\":[1,null]}|AP8=|[\"a,b\",\"NULL\",\"\",\"q\\\"\\\\\"]|sad|P1D|[x|true");
     }
 
     @Test
@@ -210,6 +212,7 @@ class PostgresSourceTest {
     void sharedSlotKeepsTheLogOfAPausedGraph() {
         sql(ITEMS);
         FedGraph paused = follow("paused").act("pause");
+        String kept = paused.source().at("/log/position").asString();
         FedGraph other = follow("other");
         sql("UPDATE items SET n = 2");
         other.awaitRows(ALL, "1|2");
@@ -221,12 +224,7 @@ class PostgresSourceTest {
                                         .formatted(applied, SLOTS)),
                 List.of("t"));
 
-        assertThat(
-                        sql(
-                                "SELECT confirmed_flush_lsn <= '%s' %s"
-                                        .formatted(
-                                                paused.source().at("/log/position").asString(),
-                                                SLOTS)))
+        assertThat(sql("SELECT confirmed_flush_lsn <= '%s' %s".formatted(kept, SLOTS)))
                 .containsExactly("t");
         assertThat(paused.warnings()).contains("behind the source", "it is paused");
         assertThat(paused.rows(ALL)).containsExactly("1|1");
@@ -348,6 +346,31 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
+    void lockedTableStopsNeitherOtherGraphsNorOtherOperations() throws SQLException {
+        sql(
+                ITEMS
+                        + "; CREATE TABLE events (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE rest PARTITION OF events DEFAULT");
+        FedGraph other =
+                new FedGraph(server, "other")
+                        .add(upstream(Map.of("tables", List.of("items"))))
+                        .act("pause");
+        List<FedGraph> blocked = List.of(follow("one"), follow("two"));
+        try (Connection holder = postgres.connect(database);
+                var statement = holder.createStatement()) {
+            statement.execute("BEGIN; LOCK events");
+            Stream.of("one", "two")
+                    .forEach(name ->
+                            FedGraph.ok(
+                                    server.post("/v1/operations", Requests.task("refresh", name))));
+            server.warmed("other");
+            assertThat(blocked).noneMatch(each -> each.source().has("failure"));
+            sql("UPDATE items SET n = 2");
+            other.act("resume").awaitRows(ALL, "1|2");
+        }
+    }
+
+    @Test
     void rowMovesBetweenTheGraphsOfTenants() {
         sql(ITEMS);
         IntFunction<Map<String, Object>> tenant =
@@ -374,27 +397,37 @@ class PostgresSourceTest {
                         + "; CREATE TABLE heap (n int); CREATE TABLE shapes (id int PRIMARY KEY, at point)");
         var graph = new FedGraph(server, "g");
         Map.<Map<String, ?>, String>of(
-                        Map.of("password", "wrong"), "check user and password",
-                        Map.of("tables", List.of("heap")), "public.heap: it has no key",
+                        Map.of("password", "wrong"),
+                        "check user and password",
+                        Map.of("tables", List.of("heap")),
+                        "public.heap: it has no key",
                         Map.of("tables", List.of("shapes")),
-                                "the column at has the unknown type point",
-                        Map.of("tables", List.of("none")), "No table matches 'none'",
+                        "the column at has the unknown type point",
+                        Map.of(
+                                "tables",
+                                List.of("items"),
+                                "tenant",
+                                Map.of("column", "id", "value", "07")),
+                        "as the database prints it",
+                        Map.of("tables", List.of("none")),
+                        "No table matches 'none'",
                         Map.of("mapping", List.of(Map.of("table", "public.items"))),
-                                "mapping[0].type",
-                        Map.of("address", "postgresql://shop@127.0.0.1:1/d"), "source-hosts",
+                        "mapping[0].type",
+                        Map.of("address", "postgresql://shop@127.0.0.1:1/d"),
+                        "source-hosts",
                         Map.of(
-                                        "address",
-                                        postgres.address(database)
-                                                .replace("@", ":" + Postgres.PASSWORD + "@")),
-                                "without the password",
+                                "address",
+                                postgres.address(database)
+                                        .replace("@", ":" + Postgres.PASSWORD + "@")),
+                        "without the password",
                         Map.of("address", postgres.address(database) + "?socketFactory=x"),
-                                "The parameters of",
+                        "The parameters of",
                         Map.of(
-                                        "address",
-                                        postgres.address(database) + "?publication=none",
-                                        "tables",
-                                        List.of("items")),
-                                "the publication must have")
+                                "address",
+                                postgres.address(database) + "?publication=none",
+                                "tables",
+                                List.of("items")),
+                        "the publication must have")
                 .forEach((mistake, error) ->
                         assertThat(graph.tryAdd(upstream(mistake)).text("detail"))
                                 .contains(error)

@@ -135,6 +135,81 @@ class SourceTest {
     }
 
     @Test
+    void writerCanTouchButCannotReachTheBranchOfARebuild() {
+        FedGraph graph = items("reserved");
+        String writer =
+                server.post("/v1/tokens", Map.of("name", "source", "right", "write")).text("token");
+        graph.post("/branches", Map.of("name", "source/one"));
+
+        assertThat(
+                        List.of(
+                                server.ask(
+                                        writer,
+                                        "POST",
+                                        graph.path("/branches"),
+                                        Map.of("name", "source/two")),
+                                server.ask(
+                                        writer,
+                                        "POST",
+                                        graph.path("/query"),
+                                        Map.of(
+                                                "at",
+                                                "source/one",
+                                                "cypher",
+                                                "CREATE (:Item {id: 9, n: 9})")),
+                                server.ask(
+                                        writer,
+                                        "DELETE",
+                                        graph.path("/branches/source%2Fone"),
+                                        null),
+                                server.ask(
+                                        writer,
+                                        "POST",
+                                        graph.path("/source"),
+                                        Map.of("action", "pause")),
+                                server.ask(
+                                        writer,
+                                        "POST",
+                                        "/v1/operations",
+                                        Requests.task("refresh", "reserved"))))
+                .extracting(LiveServer.Answer::status)
+                .containsOnly(403);
+        FedGraph.ok(server.ask(writer, "POST", graph.path("/source"), Map.of("action", "touch")));
+    }
+
+    @Test
+    void promotionWaitsForTheLockAndOutlastsAReplacement() {
+        FedGraph graph = items("locked");
+        graph.post("/release", Map.of("action", "promote"));
+        graph.post("/lock", Map.of("holder", "test"));
+        assertThat(change(graph, "1,1\n").await("fresh").at("/failure/code").asString())
+                .isEqualTo("locked");
+        graph.add(Map.of("address", graph.file("_", "")), "replace");
+        FedGraph.ok(server.delete(graph.path("/lock")));
+        graph.act("resume").awaitRows(ALL, "1|1");
+    }
+
+    @Test
+    void steadyWriterDoesNotStarveACheckedRebuild() {
+        FedGraph graph = items("written");
+        graph.editSchema("node Item", "node Note {}\nnode Item");
+        graph.put(
+                "/queries/slow",
+                Map.of(
+                        "kind",
+                        "check",
+                        "cypher",
+                        "CALL apoc.util.sleep(300) WITH 1 AS n WHERE n < 0 RETURN n"));
+        change(graph, "1,1\n")
+                .await(
+                        () -> {
+                            FedGraph.ok(graph.query("CREATE (:Note)"));
+                            return graph.rows(ALL);
+                        },
+                        List.of("1|1"));
+    }
+
+    @Test
     void protectedMainNeedsConsent() {
         FedGraph graph = items("guarded");
         graph.put("/branches/main", Map.of("protected", true));
@@ -247,7 +322,7 @@ class SourceTest {
             sql.execute(
                     """
                     CREATE TABLE people (name varchar PRIMARY KEY, pay decimal(9,2), born timestamp, boss varchar REFERENCES people);
-                    INSERT INTO people VALUES ('a', 1.5, '2000-01-01 10:00:00', 'a'), ('%s', 2, NULL, NULL)
+                    INSERT INTO people VALUES ('a', 1.5, '2000-01-01 10:00:00', 'a'), ('%s', 2, NULL, NULL), ('b', 3, NULL, NULL)
                     """
                             .formatted(marker));
             var graph = new FedGraph(node, "g");
@@ -270,7 +345,7 @@ class SourceTest {
 
             graph.editSchema("Decimal(9,2)?", "Decimal(9,2)? @range(0..)");
             sql.execute("UPDATE people SET pay = -1 WHERE boss IS NULL");
-            assertThat(graph.act("touch").failure()).contains(marker);
+            assertThat(graph.act("touch").await("paused").toString()).contains(marker);
             graph.act("skip").await("fresh");
             assertThat(FileSearch.filesWith(node.data().resolve("store"), marker)).isNotEmpty();
             JsonNode erasure =
@@ -279,7 +354,7 @@ class SourceTest {
                                     .get("id")
                                     .asString());
             assertThat(erasure.toString()).contains("succeeded", "returns with the next snapshot");
-            assertThat(graph.source().toString()).doesNotContain(marker);
+            assertThat(graph.source().toString()).doesNotContain(marker).contains("PEOPLE[b]");
             assertThat(FileSearch.filesWith(node.data().resolve("store"), marker)).isEmpty();
         } finally {
             h2.stop();

@@ -26,6 +26,9 @@ import java.util.Optional;
  * graph}.
  */
 public final class Authorizer {
+    /** The prefix of the branches on which sources rebuild. */
+    public static final String SOURCE_BRANCHES = "source/";
+
     private static final int NAMES_LOOKED_AT = 500;
 
     private final Graphs graphs;
@@ -218,6 +221,11 @@ public final class Authorizer {
      */
     public void checkBranch(Principal principal, String what, String branch) {
         check(principal, AccessLevel.WRITE, what);
+        // a rebuild merges its branch with the rights of the source, also into a protected main
+        if (branch.startsWith(SOURCE_BRANCHES)) {
+            check(principal, AccessLevel.ADMINISTER, what + " below " + SOURCE_BRANCHES);
+            checkBranch(principal, what, Branch.MAIN);
+        }
         if (!principal.scope().includesBranch(branch)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,

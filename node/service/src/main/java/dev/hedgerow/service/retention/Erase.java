@@ -195,10 +195,7 @@ public final class Erase implements OperationType<Erase.Request> {
                         steps,
                         "reviews",
                         Long.class,
-                        () -> {
-                            var reviews = new ReviewEraser(store, graph, settle(steps));
-                            return isWhole ? reviews.eraseAll() : reviews.erase(erasure.mentions());
-                        }));
+                        () -> eraseMentions(graph, isWhole, erasure, settle(steps))));
         removed.put(
                 "operation records",
                 step(
@@ -237,6 +234,17 @@ public final class Erase implements OperationType<Erase.Request> {
                 graphs.sweepVectors(
                         graph, read -> steps.progress().at(read, "versions"), waiting(steps));
         return new Removed(vectors == 0 ? Map.of() : Map.of("computed vectors", vectors));
+    }
+
+    private long eraseMentions(
+            GraphId graph, boolean isWhole, Erasure erasure, CommitTimestamp upTo) {
+        var reviews = new ReviewEraser(store, graph, upTo);
+        if (isWhole) {
+            return reviews.eraseAll();
+        }
+        Erasure.Mentions mentions = erasure.mentions();
+        SourceStore.redact(store, graph, mentions.texts(), upTo);
+        return reviews.erase(mentions);
     }
 
     private void check(Erasure erasure, Steps steps) {

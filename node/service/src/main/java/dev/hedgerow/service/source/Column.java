@@ -27,7 +27,7 @@ public record Column<T extends Record>(String name, Class<T> type) {
     }
 
     public Optional<T> find(Reader reader, String id) {
-        return reader.get(key(id)).map(entry -> JSON.readValue(entry.value(), type));
+        return reader.get(key(id)).map(entry -> decode(entry.value()));
     }
 
     /** For a row that exists as long as its source does. */
@@ -42,19 +42,24 @@ public record Column<T extends Record>(String name, Class<T> type) {
     public Map<String, T> all(Reader reader) {
         var all = new LinkedHashMap<String, T>();
         reader.stream(range())
-                .forEach(entry ->
-                        all.put(
-                                entry.key().tuple().string(1),
-                                JSON.readValue(entry.value(), type)));
+                .forEach(entry -> all.put(entry.key().tuple().string(1), decode(entry.value())));
         return all;
     }
 
     public T put(Transaction tx, String id, T value) {
-        tx.put(key(id), JSON.writeValueAsBytes(value));
+        tx.put(key(id), encode(value));
         return value;
     }
 
     public void delete(Transaction tx, String id) {
         tx.delete(key(id));
+    }
+
+    T decode(byte[] stored) {
+        return JSON.readValue(stored, type);
+    }
+
+    byte[] encode(T value) {
+        return JSON.writeValueAsBytes(value);
     }
 }

@@ -344,8 +344,14 @@ final class Follower implements Runnable {
     /** The log has no DDL. It shows another layout only with the next change of a row. */
     private void checkCatalog(ChangeLog log, boolean atOnce) {
         if (atOnce || hasPassed(CATALOG_CHECK, catalogChecked)) {
-            Map<String, ChangeLog.Layout> catalog = log.layouts();
-            subscribers.values().forEach(each -> each.compare(catalog));
+            try {
+                Map<String, ChangeLog.Layout> catalog = log.layouts();
+                subscribers.values().forEach(each -> each.compare(catalog));
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.LOCKED) {
+                    throw e;
+                }
+            }
             catalogChecked = context.now();
         }
     }

@@ -24,6 +24,7 @@ import dev.hedgerow.service.GraphQueryUseCases.Kind;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.ReviewUseCases;
+import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.review.GraphQueries;
 import dev.hedgerow.service.source.SourceStore.Checkpoint;
 import dev.hedgerow.service.source.SourceStore.Definition;
@@ -56,7 +57,7 @@ import java.util.stream.Collectors;
 public final class Rebuild {
     static final String LOG_LOST = "the database no longer has the log";
     private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
-    private static final int MERGES_MAX = 10;
+    private static final int MERGES_MAX = 3;
     private static final ChangeLog.Start NO_LOG = new ChangeLog.Start(0, Map.of());
 
     /**
@@ -86,8 +87,10 @@ public final class Rebuild {
         this.steps = steps;
         id = graph.id().value();
         branch =
-                "source/%s-%d"
-                        .formatted(steps.id().value().toLowerCase(Locale.ROOT), steps.epoch());
+                Authorizer.SOURCE_BRANCHES
+                        + "%s-%d"
+                                .formatted(
+                                        steps.id().value().toLowerCase(Locale.ROOT), steps.epoch());
         begun = context.now();
         context.read(now -> SourceStore.GREEN.find(now, id))
                 .ifPresent(old -> operation.deleteBranch(graph, old.branch()));
@@ -281,7 +284,10 @@ public final class Rebuild {
                                 ? ""
                                 : " at " + position(settings, loaded.position()));
         CommitTimestamp head = loaded.head();
-        for (int attempt = 0; attempt < MERGES_MAX; attempt++) {
+        for (int attempt = 1; ; attempt++) {
+            // Steady writers must not starve the source. In the end, their commits count as later
+            // than the snapshot, and a commit runs no checks.
+            boolean isLast = attempt == MERGES_MAX;
             CommitTimestamp main = graph.head(Branch.MAIN);
             var checks =
                     GraphQueries.all(graph, ViewAddress.MAIN, main).stream()
@@ -305,7 +311,8 @@ public final class Rebuild {
                             .ifHeads(
                                     new MergeRequest.Heads(
                                             Optional.of(head),
-                                            Optional.of(main).filter(_ -> !checks.isEmpty())));
+                                            Optional.of(main)
+                                                    .filter(_ -> !checks.isEmpty() && !isLast)));
             Optional<CommitTimestamp> commit =
                     Graphs.asSource(tx -> record(tx, loaded, tx.stamp()), () -> merge(request));
             if (commit.isPresent()) {
@@ -321,10 +328,6 @@ public final class Rebuild {
                 return;
             }
         }
-        throw HedgerowException.of(
-                Failure.TRANSACTION_CONFLICT,
-                "main got commits while the checks ran, %d times; nothing was merged"
-                        .formatted(MERGES_MAX));
     }
 
     /**

@@ -15,6 +15,7 @@ import dev.hedgerow.service.automation.Promotions;
 import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.service.source.SourceStore.Backoff;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +65,16 @@ public record RefreshSource(
 
     @Override
     public RetryPolicy retry() {
-        return RetryPolicy.NONE;
+        return new RetryPolicy(
+                RetryPolicy.ATTEMPTS_MAX,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(30),
+                EnumSet.complementOf(EnumSet.of(Failure.OVERLOADED)));
+    }
+
+    @Override
+    public boolean canRunHere(Request request) {
+        return context.workers().availablePermits() > 0;
     }
 
     @Override
@@ -74,6 +84,19 @@ public record RefreshSource(
 
     @Override
     public void run(Request request, Steps steps) {
+        // several can be claimed before the first one runs
+        if (!context.workers().tryAcquire()) {
+            throw HedgerowException.of(
+                    Failure.OVERLOADED, "Other sources are being rebuilt; this one follows");
+        }
+        try {
+            refresh(request, steps);
+        } finally {
+            context.workers().release();
+        }
+    }
+
+    private void refresh(Request request, Steps steps) {
         String id = request.graph();
         Graph graph = context.parts().graphs().open(new GraphId(id));
         if (!request.onlyPromote()) {

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,6 +45,7 @@ public final class SourceContext {
     private final Authorizer authorizer;
     private final Connectors connectors;
     private final LongAdder commits = new LongAdder();
+    private final Semaphore workers = new Semaphore(1);
 
     public SourceContext(ServiceDependencies parts, Authorizer authorizer) {
         this.parts = parts;
@@ -64,6 +66,11 @@ public final class SourceContext {
     /** Counts the commits of this node's followers. */
     public LongAdder commits() {
         return commits;
+    }
+
+    /** The workers of this node that rebuilds can take. They wait for databases. */
+    public Semaphore workers() {
+        return workers;
     }
 
     Clock clock() {

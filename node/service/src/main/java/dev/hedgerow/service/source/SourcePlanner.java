@@ -12,6 +12,7 @@ import dev.hedgerow.sources.Database;
 import dev.hedgerow.sources.FileSnapshot;
 import dev.hedgerow.sources.SourcePlan;
 import dev.hedgerow.sources.SourceSchema;
+import dev.hedgerow.sources.TableMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -110,12 +111,23 @@ public final class SourcePlanner {
                                     .toList(),
                             List.of());
         }
-        if (mode == Mode.FOLLOW && plan.problems().isEmpty()) {
+        if (mode == Mode.FOLLOW) {
+            for (TableMap table : plan.tables()) {
+                upstream.tenant()
+                        .ifPresent(tenant ->
+                                table.column(tenant.column())
+                                        .ifPresent(column ->
+                                                requireCanonical(column, tenant.value())));
+            }
             plan =
                     plan.with(
                             List.of(),
                             ((Connector.Followable) connector)
-                                    .obstacles(plan.tables(), upstream.tenant()));
+                                    .obstacles(
+                                            plan.tables().stream()
+                                                    .filter(each -> !each.key().isEmpty())
+                                                    .toList(),
+                                            upstream.tenant()));
         }
         return new Proposal(
                 mode,
@@ -127,5 +139,26 @@ public final class SourcePlanner {
         if (!holds) {
             throw HedgerowException.of(Failure.INVALID_REQUEST, sentence);
         }
+    }
+
+    /** The log is routed by the text of a value, so no other text may mean the same tenant. */
+    private static void requireCanonical(TableMap.Column column, String value) {
+        String type = column.declared().or(column::type).orElse("");
+        String form =
+                switch (type) {
+                    case "int2", "int4", "int8", "smallserial", "serial", "bigserial", "I64" ->
+                            "0|-?[1-9][0-9]*";
+                    case "uuid" -> "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+                    case "text", "varchar", "String" -> "(?s).*";
+                    default ->
+                            throw HedgerowException.of(
+                                    Failure.INVALID_REQUEST,
+                                    "The tenant of a followed source is an integer, uuid, text or varchar, and %s is %s: use the mode 'refresh'"
+                                            .formatted(column.name(), type));
+                };
+        require(
+                value.matches(form),
+                "Write the tenant's %s as the database prints it: a uuid in lower case, an integer without leading zeros"
+                        .formatted(column.name()));
     }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The rows of sources, by the id of their graph, and of feeds, by the name of their slot. Rows that
@@ -241,7 +242,16 @@ public final class SourceStore {
         settings.slot().ifPresent(slot -> tx.put(member(slot, graph), Tuple.of()));
         SETTINGS.put(tx, graph, settings);
         DEFINITION.put(tx, graph, definition);
-        CHECKPOINT.put(tx, graph, new Checkpoint(0, 0, CommitTimestamp.ZERO));
+        CHECKPOINT.put(
+                tx,
+                graph,
+                new Checkpoint(
+                        0,
+                        0,
+                        CHECKPOINT
+                                .find(tx, graph)
+                                .map(Checkpoint::changed)
+                                .orElse(CommitTimestamp.ZERO)));
         // a timestamp, so that no checkpoint of an earlier source can equal one of this source
         DEMAND.put(
                 tx,
@@ -271,13 +281,13 @@ public final class SourceStore {
     }
 
     /**
-     * Erases all versions of the rows that can quote values, or of all rows for a whole graph.
-     * Returns their keys, for a purge.
+     * Erases all versions of the last failure, or of all rows for a whole graph. Returns their
+     * keys, for a purge.
      */
     public static List<KeyRange> erase(
             Store store, GraphId graph, boolean isWhole, CommitTimestamp upTo) {
         List<Key> keys =
-                (isWhole ? OF_SOURCE : List.<Column<?>>of(FAULT, SKIPPED))
+                (isWhole ? OF_SOURCE : List.<Column<?>>of(FAULT))
                         .stream().map(each -> each.key(graph.value())).toList();
         for (Key key : keys) {
             if (store.versions().scan(KeyRange.single(key), upTo).iterator().hasNext()) {
@@ -314,5 +324,25 @@ public final class SourceStore {
                             .formatted(SKIPPED_MAX));
         }
         SKIPPED.put(tx, id, new Places(places));
+    }
+
+    /** Removes the places that name an erased node from all versions of the skipped rows. */
+    public static void redact(
+            Store store, GraphId graph, Predicate<String> isErased, CommitTimestamp upTo) {
+        for (Store.Version version :
+                store.versions().scan(KeyRange.single(SKIPPED.key(graph.value())), upTo)) {
+            var places =
+                    new TreeSet<>(
+                            version.value()
+                                    .map(SKIPPED::decode)
+                                    .map(Places::places)
+                                    .orElse(Set.of()));
+            if (places.removeIf(isErased)) {
+                store.transact(tx -> {
+                    tx.rewrite(version.with(Optional.of(SKIPPED.encode(new Places(places)))));
+                    return version;
+                });
+            }
+        }
     }
 }

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One graph of a feed, while the log continues its checkpoint. One thread at a time uses it. */
 final class Subscriber {
@@ -119,7 +120,7 @@ final class Subscriber {
     }
 
     /** Commits its batch, or asks for a snapshot. Returns whether it still follows. */
-    boolean commit(long position, BiFunction<ValueType, Object, Object> values) {
+    boolean commit(long position, BiFunction<ValueType, Object, @Nullable Object> values) {
         List<Row> rows = invalid.isEmpty() ? net(values) : List.of();
         batch.clear();
         if (invalid.isPresent()) {
@@ -154,7 +155,7 @@ final class Subscriber {
         return true;
     }
 
-    private List<Row> net(BiFunction<ValueType, Object, Object> values) {
+    private List<Row> net(BiFunction<ValueType, Object, @Nullable Object> values) {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
             var net = new NetChanges(view);
             for (ChangeLog.Change change : batch) {
