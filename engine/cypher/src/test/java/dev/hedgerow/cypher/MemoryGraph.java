@@ -136,7 +136,7 @@ public final class MemoryGraph implements GraphData, GraphWriter {
                 return nodes.size();
             }
 
-            /** Reads the nodes of all labels, which the caller cannot count from the result. */
+            // reads the nodes of all labels, which the caller cannot count from the result.
             @Override
             public Cursor seek(Map<String, ValueRange> ranges, ResourceAccount account) {
                 account.checkpoint();
