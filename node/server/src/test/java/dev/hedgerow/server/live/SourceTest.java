@@ -122,7 +122,8 @@ class SourceTest {
 
         change(graph, "1,-1\n")
                 .await(() -> graph.source().at("/failure/code").asString(""), "check_failed");
-        assertThat(server.get(graph.path("/reviews")).body()).contains("fails a check");
+        graph.await(
+                () -> server.get(graph.path("/reviews")).body().contains("fails a check"), true);
         assertThat(graph.commits("snapshot")).hasSize(1);
         assertThat(graph.warnings()).contains("a snapshot has failed");
 

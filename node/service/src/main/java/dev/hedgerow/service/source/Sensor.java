@@ -314,11 +314,18 @@ public final class Sensor implements AutoCloseable {
         });
     }
 
-    /** Followers end by themselves within a poll. */
+    /**
+     * Followers end within a poll. One that waits for its database finds the store closed
+     * afterwards.
+     */
     @Override
     public void close() {
         isClosed = true;
         demands.close();
         loop.join();
+        for (Deadline grace = context.clock().deadline(IDLE.multipliedBy(2));
+                !followed.isEmpty() && !grace.passed(context.clock()); ) {
+            context.clock().sleep(BUSY);
+        }
     }
 }
