@@ -388,7 +388,7 @@ public final class Graphs {
      * neither add nor delete their rows, nor change these properties. An empty map ends this.
      */
     public static void reserve(Transaction tx, GraphId graph, Map<String, Set<String>> types) {
-        Ownership.write(tx, new BranchKeys(graph, BranchRecord.MAIN), types);
+        Ownership.write(tx, graph, types);
     }
 
     /**

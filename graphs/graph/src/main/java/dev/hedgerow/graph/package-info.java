@@ -36,7 +36,7 @@
  * graph 'b' name                             number, schema version, actor, created,
  *                                            (ancestor's number, its name, up to which stamp …),
  *                                            whether it is protected, allows self-merges, is private,
- *                                            pending schema version or 0
+ *                                            pending schema version or 0, and true if it has a source
  * graph 'bc'                                 number of the next branch
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
  * graph 'bd' branch                          a deleted branch whose rows are yet to be removed

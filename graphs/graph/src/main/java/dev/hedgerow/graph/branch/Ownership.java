@@ -1,8 +1,11 @@
 package dev.hedgerow.graph.branch;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.EntityType;
@@ -61,7 +64,14 @@ public final class Ownership {
         return new Ownership(types);
     }
 
-    public static void write(Transaction tx, BranchKeys space, Map<String, Set<String>> types) {
+    public static void write(Transaction tx, GraphId graph, Map<String, Set<String>> types) {
+        var space = new BranchKeys(graph, BranchRecord.MAIN);
+        BranchRecord main = BranchRecord.read(tx, graph, Branch.MAIN);
+        if (main.hasSource() == types.isEmpty()) {
+            tx.put(
+                    GraphKeys.branch(graph, Branch.MAIN),
+                    main.withSource(!types.isEmpty()).value(false));
+        }
         if (types.isEmpty()) {
             tx.delete(space.ownership());
             return;

@@ -291,7 +291,7 @@ public final class Eraser {
         if (edges.size() <= EDGES_MAX) {
             changes.set(reader.take(node, name), null);
         }
-        var commit = new ChangeSetCommit(tx, layers, rows, changes);
+        var commit = new ChangeSetCommit(tx, branch, layers, rows, changes);
         var violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
         commit.check(reader, violations);
         if (!violations.isEmpty()) {

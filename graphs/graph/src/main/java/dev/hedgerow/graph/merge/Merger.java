@@ -291,7 +291,7 @@ public final class Merger {
         }
 
         private ChangeSetCommit commit() {
-            return new ChangeSetCommit(tx, ours, rowMapper, changeSet);
+            return new ChangeSetCommit(tx, into, ours, rowMapper, changeSet);
         }
 
         /** Rows with conflicts are not final, so they are only searched for duplicates. */

@@ -182,7 +182,7 @@ public final class Restoration {
         }
 
         private ChangeSetCommit checked() {
-            var commit = new ChangeSetCommit(tx, ours, rowMapper, changeSet);
+            var commit = new ChangeSetCommit(tx, branch, ours, rowMapper, changeSet);
             commit.check(reader, violations);
             return commit;
         }

@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param number never used again in the graph
  * @param ancestors the parent first, then its parent, up to main
  * @param pendingVersion the schema that a running change will commit; 0 for none
+ * @param hasSource whether a source can own types, so that other graphs' writers need not read
+ *     which
  */
 public record BranchRecord(
         String name,
@@ -27,7 +29,8 @@ public record BranchRecord(
         CommitTimestamp created,
         List<Ancestor> ancestors,
         Branch.Rules rules,
-        int pendingVersion) {
+        int pendingVersion,
+        boolean hasSource) {
     /** The maximum depth of nested branches. A read can look in each of them. */
     public static final int DEPTH_MAX = 16;
 
@@ -53,7 +56,7 @@ public record BranchRecord(
             CommitTimestamp created,
             List<Ancestor> ancestors,
             Branch.Rules rules) {
-        this(name, number, schemaVersion, actor, created, ancestors, rules, 0);
+        this(name, number, schemaVersion, actor, created, ancestors, rules, 0, false);
     }
 
     /** The layers below a branch that starts at this timestamp. */
@@ -96,18 +99,32 @@ public record BranchRecord(
 
     public BranchRecord withPending(int version) {
         return new BranchRecord(
-                name, number, schemaVersion, actor, created, ancestors, rules, version);
+                name, number, schemaVersion, actor, created, ancestors, rules, version, hasSource);
     }
 
     /** The same branch with another schema version, and none pending. */
     public BranchRecord withSchema(int version) {
-        return new BranchRecord(name, number, version, actor, created, ancestors, rules);
+        return new BranchRecord(
+                name, number, version, actor, created, ancestors, rules, 0, hasSource);
+    }
+
+    public BranchRecord withSource(boolean has) {
+        return new BranchRecord(
+                name, number, schemaVersion, actor, created, ancestors, rules, pendingVersion, has);
     }
 
     /** The same branch with other rules. */
     public BranchRecord withRules(Branch.Rules next) {
         return new BranchRecord(
-                name, number, schemaVersion, actor, created, ancestors, next, pendingVersion);
+                name,
+                number,
+                schemaVersion,
+                actor,
+                created,
+                ancestors,
+                next,
+                pendingVersion,
+                hasSource);
     }
 
     /** The stored value. For a new branch, the commit fills in the timestamp of the creation. */
@@ -116,16 +133,18 @@ public record BranchRecord(
         for (Ancestor ancestor : ancestors) {
             forks = forks.with(ancestor.branch(), ancestor.name(), ancestor.upTo());
         }
-        return Tuple.of(
-                number,
-                schemaVersion,
-                actor,
-                fresh ? Tuple.COMMIT_STAMP : created,
-                forks,
-                rules.isProtected(),
-                rules.allowsSelfMerge(),
-                rules.isPrivate(),
-                pendingVersion);
+        Tuple row =
+                Tuple.of(
+                        number,
+                        schemaVersion,
+                        actor,
+                        fresh ? Tuple.COMMIT_STAMP : created,
+                        forks,
+                        rules.isProtected(),
+                        rules.allowsSelfMerge(),
+                        rules.isPrivate(),
+                        pendingVersion);
+        return hasSource ? row.with(true) : row;
     }
 
     public static BranchRecord decode(String name, Tuple value) {
@@ -142,7 +161,9 @@ public record BranchRecord(
                 value.stamp(3),
                 ancestors,
                 new Branch.Rules(value.bool(5), value.bool(6), value.bool(7)),
-                Math.toIntExact(value.number(8)));
+                Math.toIntExact(value.number(8)),
+                // a tag has its commit there
+                value.size() > 9 && value.get(9) instanceof Boolean);
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND; with WRONG_STATE for a tag. */

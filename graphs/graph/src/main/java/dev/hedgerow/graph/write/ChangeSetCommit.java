@@ -3,6 +3,7 @@ package dev.hedgerow.graph.write;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
@@ -12,6 +13,7 @@ import dev.hedgerow.store.Transaction;
 /** Validates a change set and commits it to the branch. */
 public final class ChangeSetCommit {
     private final Transaction tx;
+    private final boolean hasSource;
     private final BranchOverlay branchOverlay;
     private final RowMapper rowMapper;
     private final ChangeSet changeSet;
@@ -21,8 +23,13 @@ public final class ChangeSetCommit {
      * @param changeSet complete; nothing is added afterwards
      */
     public ChangeSetCommit(
-            Transaction tx, BranchOverlay branchOverlay, RowMapper rowMapper, ChangeSet changeSet) {
+            Transaction tx,
+            BranchRecord branch,
+            BranchOverlay branchOverlay,
+            RowMapper rowMapper,
+            ChangeSet changeSet) {
         this.tx = tx;
+        this.hasSource = branch.hasSource();
         this.branchOverlay = branchOverlay;
         this.rowMapper = rowMapper;
         this.changeSet = changeSet;
@@ -31,6 +38,9 @@ public final class ChangeSetCommit {
 
     public void check(ChangeSetReader reader, Violations violations) {
         new Constraints(changeSet, reader, rowMapper, violations).check(uniqueness);
+        if (!hasSource) {
+            return;
+        }
         Ownership owned =
                 Ownership.of(branchOverlay.layers().getFirst().reader(), branchOverlay.space());
         for (ChangeSet.StagedEntity entry : changeSet.all()) {

@@ -199,7 +199,7 @@ public final class Committer {
         if (!rowApplier.outdated().isEmpty()) {
             throw new WriteRejected(new Conflict(branchOverlay.head(), rowApplier.outdated()));
         }
-        var changeSetCommit = new ChangeSetCommit(tx, branchOverlay, rowMapper, changeSet);
+        var changeSetCommit = new ChangeSetCommit(tx, branch, branchOverlay, rowMapper, changeSet);
         changeSetCommit.check(reader, violations);
         if (!violations.isEmpty()) {
             throw new WriteRejected(violations.rejected());

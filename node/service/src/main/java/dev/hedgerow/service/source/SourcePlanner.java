@@ -97,19 +97,7 @@ public final class SourcePlanner {
                             .orElseGet(() -> SourcePlan.propose(database, upstream.tables()));
         }
         if (upstream.tenant().isPresent() && plan.problems().isEmpty()) {
-            String column = upstream.tenant().get().column();
-            List<String> shared = SourcePlan.without(plan.tables(), column);
-            require(
-                    shared.size() < plan.tables().size(),
-                    "No table has the tenant's column " + column);
-            plan =
-                    plan.with(
-                            shared.stream()
-                                    .map(table ->
-                                            "%s has no column %s, so the graph gets all its rows"
-                                                    .formatted(table, column))
-                                    .toList(),
-                            List.of());
+            plan = withSharedTables(plan, upstream.tenant().get().column());
         }
         if (mode == Mode.FOLLOW) {
             for (TableMap table : plan.tables()) {
@@ -133,6 +121,18 @@ public final class SourcePlanner {
                 mode,
                 plan,
                 plan.problems().isEmpty() ? Optional.of(plan.schema()) : Optional.empty());
+    }
+
+    private static SourcePlan withSharedTables(SourcePlan plan, String column) {
+        List<String> shared = SourcePlan.without(plan.tables(), column);
+        require(shared.size() < plan.tables().size(), "No table has the tenant's column " + column);
+        return plan.with(
+                shared.stream()
+                        .map(table ->
+                                "%s has no column %s, so the graph gets all its rows"
+                                        .formatted(table, column))
+                        .toList(),
+                List.of());
     }
 
     public static void require(boolean holds, String sentence) {
