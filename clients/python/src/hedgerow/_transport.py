@@ -27,7 +27,7 @@ from .errors import HedgerowError, NodeError, UnavailableError, error_of
 T = TypeVar("T")
 
 #: After these codes, the node asks to repeat the call.
-_REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded"})
+_REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded", "moved"})
 _PAGE = 1000
 _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
