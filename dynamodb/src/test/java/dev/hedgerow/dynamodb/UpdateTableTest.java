@@ -235,8 +235,11 @@ final class UpdateTableTest {
         testTables.ok("UpdateTable", CREATE);
         var operations = testTables.operations();
         var pending =
-                operations.list(dev.hedgerow.kernel.Page.Request.first(10)).items().getFirst();
-        assertThat(pending.kind()).isEqualTo("table-lifecycle");
+                operations.list(dev.hedgerow.kernel.Page.Request.first(100)).items().stream()
+                        .filter(each -> each.kind().equals("table-lifecycle"))
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(pending.state().ended()).isFalse();
         operations.cancel(pending.id(), "somebody");
         testTables.start();
         testTables.tables().tending().enqueueIfIdle(schema());

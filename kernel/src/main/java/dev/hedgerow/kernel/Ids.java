@@ -2,13 +2,20 @@ package dev.hedgerow.kernel;
 
 import dev.hedgerow.kernel.text.Base32;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Generates ULID-like ids of 26 characters of {@link Base32}. The first ten encode wall-clock
  * milliseconds, so that the ids of one node sort by age. The rest are random.
  */
 public final class Ids {
+    private static final int SEQUENCE_BITS = 15;
+
+    /** After a larger step back, ids follow the corrected clock. */
+    private static final long STEP_BACK_MAX = 10_000L << SEQUENCE_BITS;
+
     private final Environment environment;
+    private final AtomicLong lastOperation = new AtomicLong();
 
     public Ids(Environment environment) {
         this.environment = environment;
@@ -18,8 +25,17 @@ public final class Ids {
         return new GraphId(GraphId.PREFIX + body());
     }
 
+    /**
+     * Operations are listed by id, so those of one generator increase also within a millisecond:
+     * three characters after the time are a counter (RFC 9562, section 6.2, method 1).
+     */
     public OperationId operation() {
-        return new OperationId(OperationId.PREFIX + body());
+        long now = environment.clock().millis() << SEQUENCE_BITS;
+        long stamp =
+                lastOperation.updateAndGet(
+                        last -> now > last || last - now > STEP_BACK_MAX ? now : last + 1);
+        return new OperationId(
+                OperationId.PREFIX + Base32.encode(stamp) + body().substring(Base32.LONG_CHARS));
     }
 
     public InstanceId instance() {

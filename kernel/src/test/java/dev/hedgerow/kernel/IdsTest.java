@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.system.SystemThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,5 +70,16 @@ class IdsTest {
                         HedgerowException.class,
                         refused -> assertThat(refused.failure()).isEqualTo(Failure.INVALID_REQUEST))
                 .hasMessageContaining("'" + text + "' is not an id");
+    }
+
+    @Test
+    void operationIdsIncreaseWithinOneMillisecond() {
+        assertThat(Stream.generate(ids::operation).limit(40_000).toList()).isSorted();
+        OperationId earlier = ids.operation();
+        clock.step(2);
+        assertThat(
+                        new Ids(new Environment(clock, new SystemThreads(), new Random(SEED)))
+                                .operation())
+                .isGreaterThan(earlier);
     }
 }

@@ -59,9 +59,7 @@ class DeletedGraphTest {
             for (String path : List.of(graph, "/v1/graphs/" + id, "/v1/placements/doomed")) {
                 assertThat(server.get(path).status()).as(path).isEqualTo(404);
             }
-            JsonNode removal =
-                    server.ended(
-                            server.get("/v1/operations").json().at("/operations/0/id").asString());
+            JsonNode removal = server.ended(server.newest("remove-graph"));
             assertThat(server.ended(deleted.text("id")).get("state").asString())
                     .isEqualTo("succeeded");
             assertThat(removal.get("state").asString()).isEqualTo("succeeded");

@@ -469,4 +469,17 @@ final class LiveServer implements AutoCloseable {
         httpServer.close();
         node.close();
     }
+
+    /** The id of the newest operation of a kind. Background work can be anywhere in the list. */
+    String newest(String kind) {
+        return get("/v1/operations")
+                .json()
+                .get("operations")
+                .valueStream()
+                .filter(each -> each.get("kind").asString().equals(kind))
+                .findFirst()
+                .orElseThrow()
+                .get("id")
+                .asString();
+    }
 }
