@@ -175,11 +175,18 @@ class Client:
         graph: str | None = None,
         state: Literal["in-flight", "ended"] | None = None,
         *,
+        table: str | None = None,
         limit: int = 100,
     ) -> list[Operation]:
         """The newest operations, newest first."""
         found = pages(
-            self._transport, path("operations"), "operations", limit, graph=graph, state=state
+            self._transport,
+            path("operations"),
+            "operations",
+            limit,
+            graph=graph,
+            table=table,
+            state=state,
         )
         return [operation_of(self._transport, each) for each in found]
 

@@ -2055,6 +2055,7 @@ export interface Volume {
     slots: number;
     instance?: string;
     epoch: number;
+    lastOperation?: Operation;
 }
 
 /** A page of volumes. `next` is the position of the next page, empty on the last one. */

@@ -8,7 +8,7 @@ import { Button, Failure, Link } from "../base/parts";
 import { useAction } from "./data";
 import { DataTable } from "./table";
 
-const useList = <T,>(path: string, enabled = true) =>
+export const useList = <T,>(path: string, enabled = true) =>
     useQuery({
         queryKey: ["operations", path],
         queryFn: ({ signal }) => get<T>(path, signal),
@@ -17,7 +17,7 @@ const useList = <T,>(path: string, enabled = true) =>
         enabled,
     }).data;
 
-const last = (operation: Operation | undefined) =>
+export const last = (operation: Operation | undefined) =>
     operation ? <Link to={{ view: "operations", id: operation.id }}>{operation.state}</Link> : "none";
 
 export function Schedules({ graph }: { graph: string }) {

@@ -9,6 +9,7 @@ import { Button, Chip, Failure, Loaded, Time, type Tone } from "../base/parts";
 import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
+import { last } from "./automation";
 import { type Page as Next, bytes, useAction, usePages } from "./data";
 import { DataTable, More } from "./table";
 
@@ -195,7 +196,7 @@ export function FleetView() {
                 {({ pages }) => (
                     <DataTable
                         label="Instances"
-                        head={["Address", "State", "Tier", "Zone", "Memory", "Heartbeat"]}
+                        head={["Address", "State", "Tier", "Zone", "Memory", "Heartbeat", "Last operation"]}
                         rows={pages
                             .flatMap((page) => page.instances)
                             .map((each) => ({
@@ -207,6 +208,7 @@ export function FleetView() {
                                     each.zone,
                                     each.capacity ? bytes(each.capacity.memoryBytes) : "",
                                     each.heartbeatAt && <Time of={each.heartbeatAt} />,
+                                    last(each.lastOperation),
                                 ],
                             }))}
                     />
@@ -218,7 +220,7 @@ export function FleetView() {
                 {({ pages }) => (
                     <DataTable
                         label="Volumes"
-                        head={["Volume", "State", "Tier", "Graphs", "Disk"]}
+                        head={["Volume", "State", "Tier", "Graphs", "Disk", "Last operation"]}
                         rows={pages
                             .flatMap((page) => page.volumes)
                             .map((each) => ({
@@ -237,6 +239,7 @@ export function FleetView() {
                                             {bytes(each.usedBytes)} of {bytes(each.sizeBytes)}
                                         </>
                                     ),
+                                    last(each.lastOperation),
                                 ],
                             }))}
                     />

@@ -1,10 +1,11 @@
 /** Tables of the DynamoDB API: their keys, indexes and items. */
 import { type InfiniteData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { Table } from "lucide-react";
-import type { Json } from "../base/api";
+import type { Json, Operation } from "../base/api";
 import { plural } from "../base/format";
 import { Chip, Command, Link, Loaded } from "../base/parts";
 import { Page } from "../frame";
+import { last, useList } from "./automation";
 import { bytes, dynamo } from "./data";
 import { DataTable, More } from "./table";
 
@@ -113,11 +114,14 @@ function KeyParts({ parts, types }: { parts: KeyPart[]; types: Map<string, strin
 
 function Keys({ table }: { table: Description }) {
     const types = new Map(table.AttributeDefinitions.map((each) => [each.AttributeName, each.AttributeType]));
+    const newest = useList<{ operations: Operation[] }>(
+        `/v1/operations?limit=1&table=${encodeURIComponent(table.TableName)}`,
+    );
     const indexes = [...(table.GlobalSecondaryIndexes ?? []), ...(table.LocalSecondaryIndexes ?? [])];
     return (
         <DataTable
             label="Keys and indexes"
-            head={["Index", "Key", "Attributes", "State"]}
+            head={["Index", "Key", "Attributes", "State", "Last operation"]}
             rows={[
                 {
                     key: "",
@@ -128,6 +132,7 @@ function Keys({ table }: { table: Description }) {
                         <Chip tone={table.TableStatus === "ACTIVE" ? "good" : "info"}>
                             {table.TableStatus.toLowerCase()}
                         </Chip>,
+                        last(newest?.operations[0]),
                     ],
                 },
                 ...indexes.map((index) => ({
@@ -137,6 +142,7 @@ function Keys({ table }: { table: Description }) {
                         <KeyParts parts={index.KeySchema} types={types} />,
                         (index.Projection?.ProjectionType ?? "ALL").toLowerCase().replaceAll("_", " "),
                         (index.IndexStatus ?? "ACTIVE").toLowerCase(),
+                        "",
                     ],
                 })),
             ]}

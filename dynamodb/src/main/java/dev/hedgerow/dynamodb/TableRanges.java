@@ -2,10 +2,12 @@ package dev.hedgerow.dynamodb;
 
 import dev.hedgerow.dynamodb.item.ItemKeys;
 import dev.hedgerow.dynamodb.item.StreamRecords;
+import dev.hedgerow.dynamodb.job.TableLifecycleJob;
 import dev.hedgerow.dynamodb.schema.TableCatalog;
 import dev.hedgerow.dynamodb.schema.TableSchema;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.ArrayList;
@@ -73,5 +75,10 @@ public final class TableRanges {
                             .formatted(segment, segments, SEGMENTS_MAX));
         }
         return ItemKeys.segment(table.id(), ItemKeys.TABLE_ITSELF, segment, segments);
+    }
+
+    /** The target of the operations that create, change and delete the table. */
+    public Target target() {
+        return TableLifecycleJob.target(table.id());
     }
 }

@@ -1,7 +1,9 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -26,5 +28,15 @@ public final class Tables {
     public JsonNode ask(String operation, Object request) {
         return transport.post(
                 "/v1/tables/" + Paths.segment(operation), request, null, JsonNode.class);
+    }
+
+    /** The newest operation that has created or changed a table, while it is retained. */
+    public Optional<Operation> lastOperation(String table) {
+        Paths path =
+                Paths.of("/v1/operations")
+                        .with("table", Optional.of(table))
+                        .with("limit", Optional.of(1));
+        return transport.get(path.toString(), Operation.Page.class).operations().stream()
+                .findFirst();
     }
 }

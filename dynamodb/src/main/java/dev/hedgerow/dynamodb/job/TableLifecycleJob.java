@@ -58,7 +58,7 @@ public final class TableLifecycleJob implements OperationType<TableLifecycleJob.
     /** The stored request. */
     record Request(long table, String name) {}
 
-    static Target target(long table) {
+    public static Target target(long table) {
         return Target.exclusive("table", Long.toString(table));
     }
 

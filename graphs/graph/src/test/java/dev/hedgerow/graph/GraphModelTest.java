@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,9 @@ class GraphModelTest {
 
     private final Map<String, Map<String, String>> branches = new TreeMap<>();
     private final Map<CommitTimestamp, Map<String, String>> commits = new TreeMap<>();
+
+    /** Whether a source owns the people of main. */
+    private boolean isOwned;
 
     @EveryStore
     void graphIsWhatAMapWouldBe(StoreKind kind) {
@@ -40,6 +44,7 @@ class GraphModelTest {
     private void play(TestGraph test, Random random) {
         branches.clear();
         commits.clear();
+        isOwned = false;
         branches.put(Branch.MAIN, new TreeMap<>());
         for (int step = 0; step < STEPS; step++) {
             String branch = pick(random, List.copyOf(branches.keySet()));
@@ -48,8 +53,24 @@ class GraphModelTest {
                 fork(test, branch, "b" + step, random);
             } else if (what == 1 && branches.size() > 1) {
                 merge(test, branch, pick(random, List.copyOf(branches.keySet())));
+            } else if (what == 2) {
+                isOwned = !isOwned;
+                test.store.transact(tx -> {
+                    Graphs.reserve(
+                            tx,
+                            test.graph.id(),
+                            isOwned ? Map.of("Person", Set.of("name", "age")) : Map.of());
+                    return isOwned;
+                });
+            } else if (what < 6) {
+                Graphs.asSource(
+                        _ -> {},
+                        () -> {
+                            write(test, Branch.MAIN, random, false);
+                            return true;
+                        });
             } else {
-                write(test, branch, random);
+                write(test, branch, random, isOwned(branch));
             }
             if (step % 10 == 0) {
                 check(test, branch);
@@ -94,12 +115,20 @@ class GraphModelTest {
             check(test, into);
             return;
         }
+        if (isOwned(into)) {
+            assertThat(people(test.state(into))).isEqualTo(people(branch(into)));
+        }
         branches.put(into, new TreeMap<>(test.state(into)));
         if (there instanceof MergeOutcome.Merged merged) {
             commits.put(merged.commit(), new TreeMap<>(branch(into)));
             var again = test.graph.merge(MergeRequest.of(from, into, "ann"));
             assertThat(again).isInstanceOf(MergeOutcome.UpToDate.class);
             var back = test.graph.merge(MergeRequest.of(into, from, "ann"));
+            if (isOwned(from) && !people(branch(from)).equals(people(branch(into)))) {
+                assertThat(back).isInstanceOf(MergeOutcome.Rejected.class);
+                check(test, from);
+                return;
+            }
             assertThat(back)
                     .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
             assertThat(test.state(from)).isEqualTo(branch(into));
@@ -109,7 +138,7 @@ class GraphModelTest {
         check(test, into);
     }
 
-    private void write(TestGraph test, String branch, Random random) {
+    private void write(TestGraph test, String branch, Random random, boolean isRestricted) {
         var after = new TreeMap<>(branch(branch));
         var rows = new ArrayList<Row>();
         for (int i = random.nextInt(4); i >= 0; i--) {
@@ -120,7 +149,8 @@ class GraphModelTest {
                         .filter(key -> key.startsWith("Knows"))
                         .anyMatch(key -> !ends(key).stream().allMatch(after::containsKey));
         WriteOutcome outcome = test.graph.write(WriteRequest.of(branch, rows, "ann"));
-        assertThat(outcome instanceof Committed).isEqualTo(!dangling);
+        boolean trespasses = isRestricted && !people(after).equals(people(branch(branch)));
+        assertThat(outcome instanceof Committed).isEqualTo(!dangling && !trespasses);
         if (outcome instanceof Committed committed) {
             branches.put(branch, after);
             commits.put(committed.commit(), after);
@@ -221,5 +251,15 @@ class GraphModelTest {
                 };
         String key = change.key().toString();
         after.ifPresentOrElse(text -> state.put(key, text), () -> state.remove(key));
+    }
+
+    private boolean isOwned(String branch) {
+        return isOwned && branch.equals(Branch.MAIN);
+    }
+
+    private static Map<String, String> people(Map<String, String> state) {
+        var people = new TreeMap<>(state);
+        people.keySet().removeIf(key -> !key.startsWith("Person"));
+        return people;
     }
 }

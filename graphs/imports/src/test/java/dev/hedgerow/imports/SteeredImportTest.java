@@ -271,4 +271,16 @@ class SteeredImportTest {
                         node -> assertThat(node).contains("n.csv:3", "'age' is not a valid int"),
                         edge -> assertThat(edge).contains("e.csv:2", "no file has a node"));
     }
+
+    @Test
+    void fileWithoutAValidRowIsNotSkipped() throws IOException {
+        assertThat(
+                        violations(
+                                skip(file("a.csv", "id,name\n1,x\n")),
+                                skip(file("b.csv", "id,name\n1,x,y\n2,x,y\n"))))
+                .singleElement()
+                .asString()
+                .contains("b.csv:2", "(2 rows)")
+                .doesNotContain("--skip-bad-rows");
+    }
 }

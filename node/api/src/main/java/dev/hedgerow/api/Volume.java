@@ -31,7 +31,8 @@ public record Volume(
         long graphs,
         long slots,
         Optional<String> instance,
-        long epoch) {
+        long epoch,
+        Optional<Operation> lastOperation) {
     /** A page of volumes. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("VolumePage")
     public record Page(List<Volume> volumes, Optional<String> next) {}

@@ -26,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /** Lists branches, tags and history; creates, restores and deletes branches and tags. */
 public final class BranchUseCases {
@@ -372,5 +374,22 @@ public final class BranchUseCases {
         return authorizer
                 .graph(principal, AccessLevel.READ, "read the history", graph)
                 .log(branch, before, limit);
+    }
+
+    /**
+     * Runs the schema change, the load and the review of an import as one operation.
+     *
+     * @param work reports its rows to the consumer, which throws after a cancellation
+     */
+    public <T> T asImport(
+            Principal principal, String graph, String branch, Function<LongConsumer, T> work) {
+        Graph open = authorizer.change(principal, "load rows", graph, branch);
+        return RequestOperation.run(
+                serviceDependencies,
+                principal,
+                "import",
+                open,
+                branch,
+                operation -> work.apply(operation::progress));
     }
 }

@@ -302,11 +302,11 @@ public final class ClusterUseCases {
                 open.entry().name(), serviceDependencies.fleet().locate(open.id()));
     }
 
-    public Optional<Operation> lastOperation(Principal principal, InstanceId instance) {
+    public Optional<Operation> lastOperation(Principal principal, Target target) {
         authorizer.checkTenant(principal, AccessLevel.READ, "list instances");
         return serviceDependencies
                 .operations()
-                .latest(Target.exclusive("instance", instance.value()))
+                .latest(target)
                 .filter(each -> each.origin().tenant().equals(principal.tenant()));
     }
 }

@@ -99,4 +99,9 @@ public final class ExportUseCases {
                 format,
                 principal.account());
     }
+
+    /** The rows of all exports that this process has completed. */
+    public long exportedRows() {
+        return export.rows();
+    }
 }

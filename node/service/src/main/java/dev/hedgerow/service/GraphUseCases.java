@@ -23,24 +23,21 @@ import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Releases;
-import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.schema.OpenRow;
-import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.GraphQuota;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.review.ReviewStore;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.RankedGraphs;
+import dev.hedgerow.service.search.TypeCounts;
 import dev.hedgerow.store.Transaction;
 import java.io.InputStream;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -190,29 +187,40 @@ public final class GraphUseCases {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "fork a graph");
         Graph source = authorizer.graph(principal, AccessLevel.READ, "fork a graph", fork.graph());
         Graph made =
-                create(
+                RequestOperation.ofNewGraph(
+                        serviceDependencies,
                         principal,
+                        RequestOperation.FORK,
                         fork.name(),
-                        fork.key(),
-                        "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name()),
                         Optional.of(source.id()),
-                        () ->
-                                serviceDependencies
-                                        .queries()
-                                        .releases()
-                                        .read(
-                                                source,
-                                                fork.at(),
-                                                at ->
-                                                        serviceDependencies
-                                                                .graphs()
-                                                                .stageFork(source, at, progress)));
+                        operation ->
+                                create(
+                                        principal,
+                                        fork.name(),
+                                        fork.key(),
+                                        "fork %s@%s as %s"
+                                                .formatted(source.id(), fork.at(), fork.name()),
+                                        Optional.of(source.id()),
+                                        () -> stageFork(source, fork.at(), operation, progress)));
         Commit first =
                 made.log(Branch.MAIN, Optional.of(made.entry().created().next()), 1).getFirst();
         return new RowUseCases.NamedResult(
                 made.entry().name(),
                 Branch.MAIN,
                 new WriteOutcome.Committed(first.id(), first.counts(), false));
+    }
+
+    private Graphs.Staged stageFork(
+            Graph source,
+            ViewAddress view,
+            RequestOperation operation,
+            MergeRequest.Progress progress) {
+        operation.progress(0);
+        Graphs graphs = serviceDependencies.graphs();
+        return serviceDependencies
+                .queries()
+                .releases()
+                .read(source, view, at -> graphs.stageFork(source, at, operation.and(progress)));
     }
 
     /** Authorizes a dump. The result writes it to a consumer of lines. */
@@ -230,13 +238,25 @@ public final class GraphUseCases {
             Principal principal, String name, InputStream dump, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "load a dump");
         return summary(
-                create(
+                RequestOperation.ofNewGraph(
+                        serviceDependencies,
                         principal,
+                        "load-dump",
                         name,
-                        key,
-                        "load dump " + name,
                         Optional.empty(),
-                        () -> serviceDependencies.graphs().stageDump(dump, attachments())));
+                        operation ->
+                                create(
+                                        principal,
+                                        name,
+                                        key,
+                                        "load dump " + name,
+                                        Optional.empty(),
+                                        () ->
+                                                serviceDependencies
+                                                        .graphs()
+                                                        .stageDump(
+                                                                operation.counted(dump),
+                                                                attachments()))));
     }
 
     private static List<Graphs.Attachment> attachments() {
@@ -346,7 +366,11 @@ public final class GraphUseCases {
             head = view.commit();
             version = view.schema().version();
             counts =
-                    counts(serviceDependencies.queries().releases(), graph, ViewAddress.MAIN, view);
+                    TypeCounts.of(
+                            serviceDependencies.queries().releases(),
+                            graph,
+                            ViewAddress.MAIN,
+                            view);
         }
         Optional<Operation> last =
                 serviceDependencies.operations().latest(Target.shared("graph", graph.id().value()));
@@ -357,37 +381,6 @@ public final class GraphUseCases {
                 counts,
                 serviceDependencies.queries().freshness(graph, Branch.MAIN),
                 last);
-    }
-
-    /**
-     * The number of nodes or edges that readers of an address see, for each type of its view, in
-     * the order of the schema.
-     */
-    static Map<String, Long> counts(
-            Releases releases, Graph graph, ViewAddress at, GraphView view) {
-        return releases.read(
-                graph,
-                at,
-                address -> {
-                    if (address.equals(at)) {
-                        return counts(view.schema(), view);
-                    }
-                    try (GraphView released = graph.view(address)) {
-                        return counts(view.schema(), released);
-                    }
-                });
-    }
-
-    private static Map<String, Long> counts(Schema schema, GraphView view) {
-        var counts = new LinkedHashMap<String, Long>();
-        for (NodeType type : schema.nodes()) {
-            counts.put(type.name(), view.count(type));
-        }
-        for (EdgeType type : schema.edges()) {
-            counts.put(type.name(), view.count(type));
-        }
-        counts.remove(OpenRow.RETIRED);
-        return counts;
     }
 
     /**

@@ -154,7 +154,12 @@ public final class OperationUseCases {
      * scope.
      */
     private static boolean isFor(Principal principal, Operation operation) {
-        if (!operation.origin().tenant().equals(principal.tenant())) {
+        // tables have no tenant: their operations count as those of the node's own
+        String tenant =
+                operation.targets().getFirst().kind().equals("table")
+                        ? AccessTokens.TENANT
+                        : operation.origin().tenant();
+        if (!tenant.equals(principal.tenant())) {
             return false;
         }
         List<GraphId> graphs =
@@ -224,7 +229,8 @@ public final class OperationUseCases {
                             principal, action, branch.get().getKey(), branch.get().getValue());
         } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())) {
             authorizer.checkBranch(principal, action, Branch.MAIN);
-        } else if (operation.kind().equals(ApplySchemaToGraphs.KIND)) {
+        } else if (List.of(ApplySchemaToGraphs.KIND, RequestOperation.FORK)
+                .contains(operation.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);
         } else if (List.of(RemoveGraph.KIND, Erase.KIND, CompactGraph.KIND, ExportGraph.KIND)
                 .contains(operation.kind())) {

@@ -25,6 +25,7 @@ import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.review.GraphQueries;
 import dev.hedgerow.service.search.GraphPattern;
+import dev.hedgerow.service.search.TypeCounts;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,7 +154,7 @@ public final class SchemaUseCases {
                     view.schema(),
                     counts
                             ? Optional.of(
-                                    GraphUseCases.counts(
+                                    TypeCounts.of(
                                             serviceDependencies.queries().releases(),
                                             open,
                                             at,

@@ -2,8 +2,10 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.dynamodb.Permission;
+import dev.hedgerow.dynamodb.TableRanges;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.Digests;
@@ -144,5 +146,13 @@ public final class TableUseCases {
         return apiResponse.sentence().isEmpty()
                 ? "%s was rejected with %s".formatted(operation, apiResponse.error())
                 : "%s was rejected: %s".formatted(operation, apiResponse.sentence());
+    }
+
+    /** The target of a table's operations. */
+    public Target target(Principal principal, String table) {
+        checkRight(principal, "DescribeTable");
+        try (var now = serviceDependencies.store().snapshot()) {
+            return TableRanges.of(now, table).target();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Instance;
+import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -20,7 +21,15 @@ public final class InstanceCommands {
     int list() {
         List<Instance> instances = session.node().fleet().instances();
         Table table =
-                Table.of("INSTANCE", "STATE", "ADDRESS", "ZONE", "TIER", "HEARTBEAT", "VOLUMES");
+                Table.of(
+                        "INSTANCE",
+                        "STATE",
+                        "ADDRESS",
+                        "ZONE",
+                        "TIER",
+                        "HEARTBEAT",
+                        "VOLUMES",
+                        "LAST OPERATION");
         for (Instance instance : instances) {
             table.row(
                     instance.id(),
@@ -29,7 +38,8 @@ public final class InstanceCommands {
                     instance.zone(),
                     instance.tier(),
                     TextFormat.moment(instance.heartbeatAt()),
-                    String.join(", ", instance.volumes()));
+                    String.join(", ", instance.volumes()),
+                    OperationCommands.summary(instance.lastOperation()));
         }
         return session.answer(instances, i -> session.table(table, "There are no instances."));
     }

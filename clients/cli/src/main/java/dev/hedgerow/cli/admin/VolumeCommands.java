@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Volume;
+import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -19,7 +20,16 @@ public final class VolumeCommands {
     @Command(name = "list", description = "List the volumes with their size and instance")
     int list() {
         List<Volume> volumes = session.node().fleet().volumes();
-        Table table = Table.of("VOLUME", "STATE", "ZONE", ">USED", ">SIZE", ">GRAPHS", "INSTANCE");
+        Table table =
+                Table.of(
+                        "VOLUME",
+                        "STATE",
+                        "ZONE",
+                        ">USED",
+                        ">SIZE",
+                        ">GRAPHS",
+                        "INSTANCE",
+                        "LAST OPERATION");
         for (Volume volume : volumes) {
             table.row(
                     volume.id(),
@@ -28,7 +38,8 @@ public final class VolumeCommands {
                     TextFormat.bytes(volume.usedBytes().orElse(0L)),
                     TextFormat.bytes(volume.sizeBytes().orElse(0L)),
                     "%d of %d".formatted(volume.graphs(), volume.slots()),
-                    volume.instance().orElse(""));
+                    volume.instance().orElse(""),
+                    OperationCommands.summary(volume.lastOperation()));
         }
         return session.answer(volumes, v -> session.table(table, "There are no volumes."));
     }

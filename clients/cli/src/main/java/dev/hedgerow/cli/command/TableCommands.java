@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
@@ -80,6 +81,10 @@ public final class TableCommands {
                         }
                     }
                     session.table(indexes, "It has no indexes.");
+                    Optional<Operation> last = session.node().tables().lastOperation(name);
+                    if (last.isPresent()) {
+                        session.print("Last operation: " + OperationCommands.summary(last));
+                    }
                 });
     }
 

@@ -24,6 +24,7 @@ public final class BadRows {
     private final Path path;
     private final List<Entry> entries = new ArrayList<>();
     private boolean canSkip = true;
+    private boolean hasValidRow;
 
     /**
      * @param end the first line of the next row
@@ -39,6 +40,7 @@ public final class BadRows {
         if (!entries.isEmpty() && entries.getLast().end() == Long.MAX_VALUE) {
             entries.add(new Entry(entries.removeLast().row(), row.place().line()));
         }
+        hasValidRow |= !(row instanceof Row.BadRow);
         if (row instanceof Row.BadRow bad) {
             canSkip &= !isBroken && entries.size() < ROWS_MAX;
             if (entries.size() < ROWS_MAX) {
@@ -53,9 +55,9 @@ public final class BadRows {
         return entries.stream().map(entry -> entry.row().place().line()).toList();
     }
 
-    /** Whether all of them are known, and the other rows can be read. */
+    /** Whether all of them are known, and there are other rows that can be read. */
     public boolean canSkip() {
-        return canSkip;
+        return canSkip && hasValidRow;
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongConsumer;
 
 /**
  * Loads the rows of a proposal: into a new graph, or on a new branch of a graph that exists, with a
@@ -72,7 +73,15 @@ public final class ImportLoad {
                                     request.graph(),
                                     Optional.empty());
             try {
-                return new Loaded(load(proposal, Branch.MAIN), Optional.empty());
+                return useCases.branches()
+                        .asImport(
+                                principal,
+                                request.graph(),
+                                Branch.MAIN,
+                                progress ->
+                                        new Loaded(
+                                                load(proposal, Branch.MAIN, progress),
+                                                Optional.empty()));
             } catch (RuntimeException | Error e) {
                 useCases.graphs().discard(principal, created);
                 throw e;
@@ -93,22 +102,12 @@ public final class ImportLoad {
                                     ViewAddress.MAIN,
                                     Optional.empty());
             try {
-                migrate(proposal, branch);
-                RowUseCases.NamedResult written = load(proposal, branch);
-                if (written.outcome().counts().byType().isEmpty()) {
-                    delete(branch);
-                    return new Loaded(written, Optional.empty());
-                }
-                var review =
-                        new ReviewUseCases.OpenRequest(
-                                branch, Branch.MAIN, Optional.empty(), request.message());
-                return new Loaded(
-                        written,
-                        Optional.of(
-                                useCases.reviews()
-                                        .open(principal, request.graph(), review, Optional.empty())
-                                        .review()
-                                        .id()));
+                return useCases.branches()
+                        .asImport(
+                                principal,
+                                request.graph(),
+                                branch,
+                                progress -> propose(proposal, branch, progress));
             } catch (RuntimeException | Error e) {
                 delete(branch);
                 throw e;
@@ -116,11 +115,30 @@ public final class ImportLoad {
         });
     }
 
+    private Loaded propose(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
+        migrate(proposal, branch, progress);
+        RowUseCases.NamedResult written = load(proposal, branch, progress);
+        if (written.outcome().counts().byType().isEmpty()) {
+            delete(branch);
+            return new Loaded(written, Optional.empty());
+        }
+        var review =
+                new ReviewUseCases.OpenRequest(
+                        branch, Branch.MAIN, Optional.empty(), request.message());
+        return new Loaded(
+                written,
+                Optional.of(
+                        useCases.reviews()
+                                .open(principal, request.graph(), review, Optional.empty())
+                                .review()
+                                .id()));
+    }
+
     private void delete(String branch) {
         var _ = useCases.branches().delete(principal, request.graph(), branch, Optional.empty());
     }
 
-    private void migrate(ImportFolder.Converted proposal, String branch) {
+    private void migrate(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
         var schema =
                 new SchemaUseCases.SchemaRequest(
                         branch,
@@ -138,6 +156,7 @@ public final class ImportLoad {
             Status status = status(id);
             while (!(status instanceof Status.Ended)) {
                 folder.checkOpen();
+                progress.accept(0);
                 var _ = watch.await(CHECK);
                 status = status(id);
             }
@@ -154,7 +173,8 @@ public final class ImportLoad {
         return useCases.operations().show(principal, id).operation().status();
     }
 
-    private RowUseCases.NamedResult load(ImportFolder.Converted proposal, String branch) {
+    private RowUseCases.NamedResult load(
+            ImportFolder.Converted proposal, String branch, LongConsumer progress) {
         List<RowSource> sources = new ArrayList<>();
         try {
             for (Path file : proposal.rows()) {
@@ -172,6 +192,7 @@ public final class ImportLoad {
                             Optional.empty(),
                             (rows, bytes) -> {
                                 folder.checkOpen();
+                                progress.accept(rows);
                                 request.progress().at(rows, bytes);
                             },
                             LoadRequest.Mode.MERGE);

@@ -31,6 +31,7 @@ import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.csv.CsvFiles;
 import dev.hedgerow.server.rest.source.SourceMeters;
 import dev.hedgerow.service.AutomationUseCases;
+import dev.hedgerow.service.ExportUseCases;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
@@ -332,6 +333,10 @@ public final class Node implements AutoCloseable {
                         useCases.automation(),
                         AutomationUseCases::failedDeliveries)
                 .description("Attempts to deliver an event that have failed")
+                .register(registry);
+        FunctionCounter.builder(
+                        "hedgerow.export.rows", useCases.exports(), ExportUseCases::exportedRows)
+                .description("Rows of completed exports as Parquet or CSV")
                 .register(registry);
         SourceMeters.register(useCases.sources(), registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());

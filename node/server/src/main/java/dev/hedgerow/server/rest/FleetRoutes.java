@@ -7,6 +7,7 @@ import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -50,10 +51,14 @@ final class FleetRoutes {
                                         instance(
                                                 each,
                                                 fleet().volumesOf(principal, each.id()),
-                                                fleet().lastOperation(principal, each.id())
-                                                        .map(OperationViews::withoutSteps)))
+                                                last(principal, "instance", each.id().value())))
                                 .toList(),
                         page.next()));
+    }
+
+    private Optional<Operation> last(Principal principal, String kind, String id) {
+        return fleet().lastOperation(principal, Target.shared(kind, id))
+                .map(OperationViews::withoutSteps);
     }
 
     private Reply volumes(Call call) {
@@ -62,7 +67,10 @@ final class FleetRoutes {
         return Reply.ok(
                 new Volume.Page(
                         page.items().stream()
-                                .map(each -> volume(fleet().filled(principal, each)))
+                                .map(each ->
+                                        volume(
+                                                fleet().filled(principal, each),
+                                                last(principal, "volume", each.id().value())))
                                 .toList(),
                         page.next()));
     }
@@ -93,7 +101,8 @@ final class FleetRoutes {
                 last);
     }
 
-    private static Volume volume(ClusterUseCases.VolumeUsage volumeUsage) {
+    private static Volume volume(
+            ClusterUseCases.VolumeUsage volumeUsage, Optional<Operation> last) {
         var volume = volumeUsage.volume();
         return new Volume(
                 volumeUsage.space().map(space -> space.bytes()),
@@ -106,7 +115,8 @@ final class FleetRoutes {
                 volumeUsage.graphs(),
                 volumeUsage.slots(),
                 volume.instance().map(InstanceId::value),
-                volume.epoch());
+                volume.epoch(),
+                last);
     }
 
     private static Placement placement(ClusterUseCases.NamedPlacement namedPlacement) {

@@ -51,20 +51,25 @@ final class OperationRoutes {
 
     private Reply list(Call call) {
         Principal principal =
-                restContext.caller(call.allowQueryParameters("limit", "after", "graph", "state"));
+                restContext.caller(
+                        call.allowQueryParameters("limit", "after", "graph", "table", "state"));
         var request = new Page.Request(RestContext.limit(call), call.query("after"));
         // an empty filter is not a missing one: no operation matches it
         Selection selection = selection(call.given("state"));
         Optional<String> graph = call.given("graph");
+        Optional<String> table = call.given("table");
+        if (graph.isPresent() && table.isPresent()) {
+            throw Call.invalid("Give 'graph' or 'table', not both");
+        }
+        Optional<Target> target =
+                graph.map(name -> target(principal, name))
+                        .or(() ->
+                                table.map(name ->
+                                        restContext.useCases().tables().target(principal, name)));
         var page =
-                graph.isEmpty()
+                target.isEmpty()
                         ? operations().list(principal, selection, request)
-                        : operations()
-                                .history(
-                                        principal,
-                                        target(principal, graph.orElseThrow()),
-                                        selection,
-                                        request);
+                        : operations().history(principal, target.get(), selection, request);
         return Reply.ok(
                 new Operation.Page(
                         page.items().stream().map(OperationViews::seen).toList(), page.next()));

@@ -1141,6 +1141,7 @@ paths:
       description: Lists operations, newest first.
       parameters:
         - {name: graph, in: query, description: "Only operations on this graph", schema: {type: string}}
+        - {name: table, in: query, description: "The operations on this table, which are in no other list", schema: {type: string}}
         - {name: state, in: query, description: "`in-flight` for operations that have not ended, or `ended`", schema: {enum: [in-flight, ended]}}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
@@ -3542,6 +3543,7 @@ components:
         slots: {type: integer}
         instance: {type: string}
         epoch: {type: integer}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
     VolumePage:
       description: "A page of volumes. `next` is the position of the next page, empty on the last one."
       type: object

@@ -359,4 +359,51 @@ final class AutomationTest {
                                 .map(each -> each.at("/lastOperation/kind").asString()))
                 .containsExactly("load", "merge");
     }
+
+    @Test
+    void forkAndLoadOfADumpAreOperationsAndCanBeCancelled() {
+        ok(server.post(GRAPH + "/fork", Map.of("name", "copy")));
+        assertThat(server.ended(server.newest("fork")).get("state").asString())
+                .isEqualTo("succeeded");
+        var dump =
+                new ByteArrayInputStream(server.get(GRAPH + "/dump").body().getBytes(UTF_8)) {
+                    @Override
+                    public synchronized int read(byte[] into, int offset, int length) {
+                        ok(
+                                server.post(
+                                        "/v1/operations/" + server.newest("load-dump") + "/cancel",
+                                        ""));
+                        return super.read(into, offset, length);
+                    }
+                };
+        UseCases useCases = server.node().useCases();
+        assertThatThrownBy(() ->
+                        useCases.graphs()
+                                .loadDump(
+                                        useCases.accessTokens().caller(server.token()),
+                                        "loaded",
+                                        dump,
+                                        Optional.empty()))
+                .hasMessageContaining("was cancelled");
+        assertThat(server.get("/v1/graphs/loaded").status()).isEqualTo(404);
+    }
+
+    @Test
+    void tableShowsItsOperationsToTokensThatSeeTables() {
+        ok(
+                server.post(
+                        "/v1/tables/CreateTable",
+"""
+{"TableName": "items", "BillingMode": "PAY_PER_REQUEST", "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+ "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "N"}]}
+"""));
+        String list = "/v1/operations?table=items";
+        String id = server.get(list).json().at("/operations/0/id").asString();
+        assertThat(server.ended(id).get("kind").asString()).isEqualTo("table-lifecycle");
+        String scoped =
+                server.post("/v1/tokens", Map.of("name", "a", "graphs", List.of("towns")))
+                        .text("token");
+        assertThat(server.ask(scoped, "GET", list, null).status()).isEqualTo(403);
+        assertThat(server.ask(scoped, "GET", "/v1/operations/" + id, null).status()).isEqualTo(404);
+    }
 }

@@ -88,6 +88,7 @@ class ExportsTest {
 
             assertThat(export(server, to, "csv", "main").at("/output/rows").asInt()).isEqualTo(3);
             assertThat(export(server, to, "csv", "main").toString()).contains("has files already");
+            assertThat(server.counter("hedgerow.export.rows")).isEqualTo(6);
             var erasure = server.post(G + "/erase", Map.of("type", "Town", "key", List.of("A")));
             assertThat(server.ended(erasure.text("id")).toString())
                     .contains("written to " + to.toRealPath());

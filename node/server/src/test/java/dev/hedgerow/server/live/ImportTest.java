@@ -48,6 +48,8 @@ class ImportTest {
 
             server.post(IMPORT + "/proposal", Map.of("files", town("String")));
             var loaded = server.post(IMPORT + "/load", load);
+            assertThat(server.ended(server.newest("import")).get("state").asString())
+                    .isEqualTo("succeeded");
             assertThat(loaded.json().at("/written/counts/Person/inserted").asInt()).isEqualTo(2);
             assertThat(server.post(IMPORT + "/load", load).body()).isEqualTo(loaded.body());
             assertThat(uploads(server)).isEmpty();

@@ -12,6 +12,7 @@ import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.Routes;
 import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.server.mcp.McpRoute;
 import dev.hedgerow.server.node.ClusterStart;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.Node;
@@ -48,6 +49,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -225,7 +227,22 @@ final class LiveServer implements AutoCloseable {
         var settings =
                 new HttpServer.Settings(
                         address, files.uploads(), Set.of(), limits, tls.map(Function.identity()));
-        httpServer = HttpServer.start(settings, new Routes(routes), environment, meters);
+        httpServer =
+                HttpServer.start(
+                        settings,
+                        new Routes(
+                                Stream.concat(
+                                                routes.stream(),
+                                                Stream.of(
+                                                        new McpRoute(
+                                                                        restContext.routes(),
+                                                                        restContext::authenticate,
+                                                                        "1",
+                                                                        environment)
+                                                                .route()))
+                                        .toList()),
+                        environment,
+                        meters);
         try {
             ClusterStart.join(configuration, environment);
             node = Node.start(configuration, "127.0.0.1:" + httpServer.port(), environment);

@@ -241,6 +241,7 @@ class SourceTest {
                                 .collect(Collectors.joining()));
                 do {
                     assertThat(graph.rows(sum)).containsExactly("30");
+                    assertThat(overMcp("busy", sum)).contains("[[30]]");
                     assertThat(
                                     driver.executableQuery(sum)
                                             .execute()
@@ -382,5 +383,13 @@ class SourceTest {
                             .asString());
             assertThat(graph.rows(ALL)).containsExactly("2|20");
         }
+    }
+
+    private static String overMcp(String graph, String cypher) {
+        var call = Map.of("name", "query", "arguments", Map.of("graph", graph, "cypher", cypher));
+        return server.post(
+                        "/mcp",
+                        Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/call", "params", call))
+                .body();
     }
 }

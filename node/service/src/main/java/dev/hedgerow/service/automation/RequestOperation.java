@@ -5,12 +5,18 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.AttachedOperation;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Progress;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * progress and can be cancelled. One thread uses it.
  */
 public final class RequestOperation {
+    public static final String FORK = "fork";
+
     private static final String BRANCH = "branch";
 
     private final Supplier<AttachedOperation> start;
@@ -94,13 +102,39 @@ public final class RequestOperation {
                                             : List.of(Target.shared("graph", id)),
                                     Origin.of(principal.actor(), principal.tenant()));
                 });
+        return request.complete(work);
+    }
+
+    /** Work that ends with a new graph. The operation starts with the first progress report. */
+    public static Graph ofNewGraph(
+            ServiceDependencies parts,
+            Principal principal,
+            String kind,
+            String name,
+            Optional<GraphId> source,
+            Function<RequestOperation, Graph> work) {
+        return new RequestOperation(
+                        () -> {
+                            var targets = new ArrayList<Target>();
+                            source.ifPresent(id -> targets.add(Target.shared("graph", id.value())));
+                            targets.add(Target.shared("new-graph", name));
+                            return parts.operations()
+                                    .attach(
+                                            kind,
+                                            Map.of("as", name),
+                                            targets,
+                                            Origin.of(principal.actor(), principal.tenant()));
+                        })
+                .complete(work);
+    }
+
+    private <T> T complete(Function<RequestOperation, T> work) {
         try {
-            T result = work.apply(request);
-            request.end(result);
+            T result = work.apply(this);
+            end(result);
             return result;
         } catch (RuntimeException | Error e) {
-            request.fail(
-                    e instanceof HedgerowException known ? known.failure() : Failure.INPUT_OUTPUT);
+            fail(e instanceof HedgerowException known ? known.failure() : Failure.INPUT_OUTPUT);
             throw e;
         }
     }
@@ -146,6 +180,22 @@ public final class RequestOperation {
         return rows -> {
             progress(rows);
             caller.at(rows);
+        };
+    }
+
+    /** Reports the bytes that are read from a stream as progress. */
+    public InputStream counted(InputStream input) {
+        Progress progress = started().progress();
+        return new FilterInputStream(input) {
+            private long bytes;
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = super.read(into, offset, length);
+                bytes += Math.max(count, 0);
+                progress.at(bytes, "bytes");
+                return count;
+            }
         };
     }
 }

@@ -20,6 +20,7 @@ import dev.hedgerow.service.access.Digests;
 import dev.hedgerow.service.retention.Copies;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -30,6 +31,7 @@ public final class ExportGraph implements OperationType<ExportGraph.Request> {
     public static final String KIND = "export";
 
     private final ServiceDependencies parts;
+    private final LongAdder rows = new LongAdder();
 
     public ExportGraph(ServiceDependencies parts) {
         this.parts = parts;
@@ -128,21 +130,28 @@ public final class ExportGraph implements OperationType<ExportGraph.Request> {
                     Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
                             .mapToLong(view::count)
                             .sum();
-            return parts.queries()
-                    .admit(
-                            subject.account(),
-                            deadline(),
-                            account ->
-                                    new ExportWriter(
-                                                    subject.format(),
-                                                    files,
-                                                    done -> progress.accept(done, total),
-                                                    account)
-                                            .write(
-                                                    graph.entry().name(),
-                                                    subject.commit(),
-                                                    schema,
-                                                    view::each));
+            Manifest written =
+                    parts.queries()
+                            .admit(
+                                    subject.account(),
+                                    deadline(),
+                                    account ->
+                                            new ExportWriter(
+                                                            subject.format(),
+                                                            files,
+                                                            done -> progress.accept(done, total),
+                                                            account)
+                                                    .write(
+                                                            graph.entry().name(),
+                                                            subject.commit(),
+                                                            schema,
+                                                            view::each));
+            rows.add(written.rows());
+            return written;
         }
+    }
+
+    public long rows() {
+        return rows.sum();
     }
 }
