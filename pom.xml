@@ -19,6 +19,7 @@
     <module>control/operations</module>
     <module>control/fleet</module>
     <module>control/egress</module>
+    <module>control/moves</module>
     <module>graphs/files</module>
     <module>graphs/schema</module>
     <module>graphs/imports</module>
@@ -172,6 +173,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><version>${project.version}</version></dependency>

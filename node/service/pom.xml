@@ -16,6 +16,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId></dependency>

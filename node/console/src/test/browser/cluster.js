@@ -27,9 +27,15 @@ await step("another member becomes the leader", async () => {
     assert.equal((await leader()).node, next.node);
 });
 
-await step("a graph that has moved appears with its group", async () => {
-    await api("POST", "/v1/ranges/move", { graph: "towns", group: 1 });
-    await page.getByText("Group 1 with graph towns").waitFor();
+await step("a table that has moved appears with its group", async () => {
+    await api("POST", "/v1/tables/CreateTable", {
+      TableName: "orders",
+      BillingMode: "PAY_PER_REQUEST",
+      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+    });
+    await api("POST", "/v1/ranges/move", { table: "orders", group: 1 });
+    await page.getByText("Group 1 with table orders").waitFor();
     await page.getByRole("region", { name: "Replicas of group 1" }).getByText("up to date").nth(2).waitFor();
 });
 

@@ -252,11 +252,6 @@ public final class Graphs {
         }
     }
 
-    /** The graph whose {@linkplain Graph#keys keys} begin where the range begins, if it exists. */
-    public Optional<CatalogEntry> startingAt(KeyRange range) {
-        return ownerOf(range).flatMap(this::find);
-    }
-
     /** {@link #entry(GraphId)}, or empty if the graph does not exist. */
     public Optional<CatalogEntry> find(GraphId id) {
         try (var now = store.snapshot()) {

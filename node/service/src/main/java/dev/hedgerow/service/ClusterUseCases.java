@@ -108,7 +108,6 @@ public final class ClusterUseCases {
 
     /** What moves to another group. */
     public sealed interface Keys {
-        record OfGraph(String nameOrId) implements Keys {}
 
         record OfTable(String name) implements Keys {}
 
@@ -130,9 +129,7 @@ public final class ClusterUseCases {
                         ? List.of()
                         : store().transact(tx -> TableRanges.list(tx.snapshot()));
         return new Ranges(
-                stored.stream()
-                        .map(range -> new Range(range, content(principal, range, tables)))
-                        .toList(),
+                stored.stream().map(range -> new Range(range, content(range, tables))).toList(),
                 cluster().groups());
     }
 
@@ -140,40 +137,27 @@ public final class ClusterUseCases {
         return serviceDependencies.store();
     }
 
-    private Optional<String> content(
-            Principal principal, Store.Range range, List<TableRanges> tables) {
+    private Optional<String> content(Store.Range range, List<TableRanges> tables) {
         if (range.group() == 0) {
             return Optional.empty();
         }
-        Optional<String> table =
-                tables.stream()
-                        .filter(each -> each.all().stream().anyMatch(range.keys()::intersects))
-                        .map(each -> "table " + each.name())
-                        .findFirst();
-        return table.or(() ->
-                serviceDependencies
-                        .graphs()
-                        .startingAt(range.keys())
-                        .filter(graph -> graph.tenant().equals(principal.tenant()))
-                        .map(graph -> "graph " + graph.name()));
+        return tables.stream()
+                .filter(each -> each.all().stream().anyMatch(range.keys()::intersects))
+                .map(each -> "table " + each.name())
+                .findFirst();
     }
 
     /** Splits keys from their range, and gives them to a group. See {@link Store#move}. */
     public Ranges move(Principal principal, Keys keys, int group) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "move ranges");
         var _ = cluster();
-        store().move(find(principal, keys), group);
+        store().move(find(keys), group);
         LOG.log(Level.INFO, "{0} moved to group {1} by {2}", keys, group, principal.actor());
         return ranges(principal);
     }
 
-    private List<KeyRange> find(Principal principal, Keys keys) {
+    private List<KeyRange> find(Keys keys) {
         return switch (keys) {
-            case Keys.OfGraph(String graph) ->
-                    List.of(
-                            authorizer
-                                    .graph(principal, AccessLevel.ADMINISTER, "move ranges", graph)
-                                    .keys());
             case Keys.OfTable(String table) -> table(table).all();
             case Keys.OfSegment(String table, int segment, int segments) ->
                     List.of(table(table).segment(segment, segments));

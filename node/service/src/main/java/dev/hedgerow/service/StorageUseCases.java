@@ -23,7 +23,7 @@ import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.GraphSizes;
-import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;

@@ -35,6 +35,7 @@ final class ModulesTest {
                     Map.entry("dynamodb", Set.of("kernel", "store", "operations")),
                     Map.entry("files", Set.of("kernel")),
                     Map.entry("egress", Set.of("kernel")),
+                    Map.entry("moves", Set.of("kernel", "store")),
                     Map.entry("operations", Set.of("kernel", "store")),
                     Map.entry("fleet", Set.of("kernel", "store")),
                     Map.entry("cluster", Set.of("kernel", "consensus", "store", "raft")),
@@ -64,6 +65,7 @@ final class ModulesTest {
                             "service",
                             Set.of(
                                     "kernel",
+                                    "moves",
                                     "search",
                                     "store",
                                     "dynamodb",
@@ -141,6 +143,7 @@ final class ModulesTest {
                             "simulation",
                             Set.of(
                                     "kernel",
+                                    "moves",
                                     "simulationruntime",
                                     "consensus",
                                     "disk",

@@ -193,7 +193,7 @@ public final class ClusterCommands {
     @Command(
             name = "move",
             description = {
-                "Split a graph or a table from its range, and give it to a Raft group",
+                "Split a table from its range, and give it to a Raft group",
                 "Reads and writes continue. Group 0 owns everything at first."
             })
     int move(
@@ -203,8 +203,6 @@ public final class ClusterCommands {
                             paramLabel = "N",
                             description = "An existing group, or the next number for a new one")
                     int group,
-            @Option(names = "--graph", paramLabel = "GRAPH", description = "Move this graph")
-                    Optional<String> graph,
             @Option(names = "--table", paramLabel = "TABLE", description = "Move this table")
                     Optional<String> table,
             @Option(
@@ -218,9 +216,7 @@ public final class ClusterCommands {
                             description = "Move the range with this first key")
                     Optional<String> range) {
         return session.answer(
-                session.node()
-                        .cluster()
-                        .move(new Cluster.Move(group, graph, table, segment, range)),
+                session.node().cluster().move(new Cluster.Move(group, table, segment, range)),
                 this::printRanges);
     }
 

@@ -64,11 +64,11 @@ final class ClusterRoutes {
                         call.allowQueryParameters(), AccessLevel.ADMINISTER, "move ranges");
         Cluster.Move body = call.body(Cluster.Move.class);
         var named = new ArrayList<Keys>();
-        body.graph().map(Keys.OfGraph::new).ifPresent(named::add);
+
         body.table().map(table -> ofTable(table, body.segment())).ifPresent(named::add);
         body.range().map(Keys.OfRange::new).ifPresent(named::add);
         if (named.size() != 1 || (body.segment().isPresent() && body.table().isEmpty())) {
-            throw Call.invalid("Name one graph, one table or one range; only a table has segments");
+            throw Call.invalid("Name one table or one range; only a table has segments");
         }
         return shown(cluster().move(principal, named.getFirst(), body.group()));
     }

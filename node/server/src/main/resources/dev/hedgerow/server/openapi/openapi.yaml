@@ -1342,7 +1342,7 @@ paths:
       tags: [cluster]
       operationId: moveRange
       description: |
-        Splits a graph or a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated
+        Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated
         request changes nothing. This needs the right to administer all graphs.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveRange"}}}}
       responses:

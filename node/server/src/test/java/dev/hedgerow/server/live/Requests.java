@@ -93,7 +93,7 @@ final class Requests {
         bodies.put("POST /v1/cluster/tokens", "");
         bodies.put("POST /v1/cluster/leader", Map.of("node", node));
         bodies.put("POST /v1/cluster/retention", Map.of("days", 9));
-        bodies.put("POST /v1/ranges/move", Map.of("graph", "any", "group", 1));
+        bodies.put("POST /v1/ranges/move", Map.of("table", "any", "group", 1));
         bodies.put("POST /v1/cluster/join", JOIN);
         bodies.put("POST /v1/tables/{action}", Map.of("TableName", "made"));
         bodies.put("PUT /v1/imports/{import}/files/{file}", "code\nZ\n");

@@ -78,10 +78,29 @@ class ReplicationTest {
             var _ = client(i).graphs().create("towns" + i, "node Town { code: String @key }");
             write(client((i + 1) % 3).graph("towns" + i), "before");
         }
+        var _ =
+                client(0)
+                        .tables()
+                        .ask(
+                                "CreateTable",
+                                Map.of(
+                                        "TableName",
+                                        "orders",
+                                        "BillingMode",
+                                        "PAY_PER_REQUEST",
+                                        "KeySchema",
+                                        List.of(Map.of("AttributeName", "id", "KeyType", "HASH")),
+                                        "AttributeDefinitions",
+                                        List.of(
+                                                Map.of(
+                                                        "AttributeName",
+                                                        "id",
+                                                        "AttributeType",
+                                                        "S"))));
         PackagedCommand.Result moved =
                 new PackagedCommand(PackagedNode.distribution(), folder)
-                        .run(node(1), "cluster", "move", "--graph", "towns0", "--group", "1");
-        assertThat(moved.out()).as(moved.err()).containsPattern("1 +graph towns0");
+                        .run(node(1), "cluster", "move", "--table", "orders", "--group", "1");
+        assertThat(moved.out()).as(moved.err()).containsPattern("1 +table orders");
         PackagedCommand.Result verified =
                 new PackagedCommand(PackagedNode.distribution(), folder)
                         .run(node(1), "cluster", "verify");

@@ -1,0 +1,7 @@
+package dev.hedgerow.moves;
+
+/** Delivers a message to {@link Moves#handle} on any node of a cell. */
+@FunctionalInterface
+public interface CellCalls {
+    byte[] call(int cell, byte[] message);
+}
