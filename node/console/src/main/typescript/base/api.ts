@@ -935,11 +935,10 @@ export interface MergeReview {
     reason?: string;
 }
 
-/** A request to give a graph, a table or a range to a group. It has exactly one of the three. */
+/** A request to give a table or a range to a group. It has exactly one of the two. */
 export interface MoveRange {
     /** An existing group, or the next number for a new one */
     group: number;
-    graph?: string;
     table?: string;
     /** Only these items of the table, as in a parallel scan: `0/2` is the first half */
     segment?: string;

@@ -2540,12 +2540,11 @@ components:
         reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
       additionalProperties: false
     MoveRange:
-      description: "A request to give a graph, a table or a range to a group. It has exactly one of the three."
+      description: "A request to give a table or a range to a group. It has exactly one of the two."
       type: object
       required: [group]
       properties:
         group: {type: integer, minimum: 0, maximum: 7, description: "An existing group, or the next number for a new one"}
-        graph: {type: string}
         table: {type: string}
         segment: {type: string, description: "Only these items of the table, as in a parallel scan: `0/2` is the first half"}
         range: {type: string, description: "The first key of a range"}
