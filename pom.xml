@@ -18,6 +18,7 @@
     <module>storage/search</module>
     <module>control/operations</module>
     <module>control/fleet</module>
+    <module>control/cells</module>
     <module>control/egress</module>
     <module>control/moves</module>
     <module>graphs/files</module>
@@ -172,6 +173,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>

@@ -92,6 +92,42 @@ export interface Capacity {
     memoryBytes: number;
 }
 
+/** One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat. */
+export interface Cell {
+    name: string;
+    /** 0 for the control cell */
+    number: number;
+    state: "joining" | "ready" | "cordoned" | "removed";
+    /** Whether its heartbeats are missing */
+    silent: boolean;
+    tier: string;
+    members: CellMember[];
+    /** Its taken slots: with deleted and arriving graphs, without subgraphs */
+    graphs: number;
+    slots: number;
+    storedBytes: number;
+    freeBytes: number;
+    /** Of the graphs that are loaded for queries */
+    memoryBytes: number;
+    heartbeatAt?: string;
+    lastOperation?: Operation;
+    /** For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it. */
+    token?: string;
+}
+
+/** A node of a cell. */
+export interface CellMember {
+    instance: string;
+    url: string;
+    zone: string;
+    volumes: string[];
+}
+
+/** All cells, by number. */
+export interface Cells {
+    cells: Cell[];
+}
+
 /** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id. */
 export interface Change {
     op: "insert" | "update" | "delete";
@@ -367,6 +403,13 @@ export interface CreateBranch {
     from?: string;
 }
 
+/** A request to add a cell. */
+export interface CreateCell {
+    name: string;
+    /** Default: standard */
+    tier?: string;
+}
+
 /** A request to create a graph. */
 export interface CreateGraph {
     name: string;
@@ -374,6 +417,7 @@ export interface CreateGraph {
     schema?: string;
     /** The file name in error messages. Default: the name with `.pg`. */
     file?: string;
+    placement?: Requirements;
 }
 
 /** A request to create a key. */
@@ -397,13 +441,18 @@ export interface CreateTag {
     message?: string;
 }
 
+/** A request to create a tenant. */
+export interface CreateTenant {
+    name: string;
+}
+
 /** A request to create a token. */
 export interface CreateToken {
     /** The actor of commits and operations */
     name: string;
     /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
     right?: "read" | "write" | "administer";
-    /** Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none. */
+    /** Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none. */
     graphs?: string[];
     /** The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none. */
     branches?: string;
@@ -641,10 +690,15 @@ export interface Graph {
     lastOperation?: Operation;
 }
 
-/** A page of graphs. `next` is the position of the next page, empty on the last one. */
+/** A page of graphs. */
 export interface GraphPage {
     graphs: Graph[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** In the order by name: further graphs of this page */
+    offline?: OfflineGraph[];
+    /** In other orders: they did not answer, so their graphs are missing */
+    silentCells?: string[];
 }
 
 /** The graphs with the same plan. Without steps and refusals, they have the schema already. */
@@ -771,7 +825,7 @@ export interface ImportProposal {
 /** A running node. */
 export interface Instance {
     id: string;
-    state: "joining" | "ready" | "cordoned" | "draining" | "retired" | "lost";
+    state: "joining" | "ready" | "retired" | "lost";
     address: string;
     zone: string;
     tier: string;
@@ -782,10 +836,13 @@ export interface Instance {
     lastOperation?: Operation;
 }
 
-/** A page of instances. `next` is the position of the next page, empty on the last one. */
+/** A page of instances. */
 export interface InstancePage {
     instances: Instance[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** Did not answer, so their instances are missing */
+    silentCells?: string[];
 }
 
 /** What a member gives to a new node. */
@@ -1012,6 +1069,13 @@ export interface NodeType {
     description?: string;
 }
 
+/** A graph whose cell did not answer for it. */
+export interface OfflineGraph {
+    id: string;
+    name: string;
+    cell: string;
+}
+
 /** A request to open a review. */
 export interface OpenReview {
     /** The branch to merge */
@@ -1062,10 +1126,13 @@ export interface OperationError {
     fix: string;
 }
 
-/** A page of operations. `next` is the position of the next page, empty on the last one. */
+/** A page of operations. */
 export interface OperationPage {
     operations: Operation[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** Did not answer, so their operations are missing */
+    silentCells?: string[];
 }
 
 /** The part of a property that matches best, or the beginning of an embedded text. */
@@ -1101,19 +1168,41 @@ export interface PinnedRelease {
     reason?: string;
 }
 
-/** The volume and the instance of a graph's projection. */
+/** The cell of a graph. */
 export interface Placement {
     graph: string;
     name: string;
+    /** Who created it */
     owner: string;
     tenant: string;
-    volume: string;
-    instance?: string;
+    cell: string;
+    tier: string;
     parent?: string;
-    subgraph: boolean;
-    state: "reserved" | "creating" | "active" | "moving" | "deleting" | "deleted";
+    state: "reserved" | "active" | "moving";
+    /** The cell to which it is moving */
+    destination?: string;
+    /** Grows with each attempt to move it */
     epoch: number;
-    route?: string;
+    /** The URLs of the cell's nodes. Every other node forwards to them. */
+    route: string[];
+}
+
+/** A cell that was considered. */
+export interface PlacementCandidate {
+    cell: string;
+    graphs: number;
+    freeBytes: number;
+    /** Its graphs with the new one, divided by its slots and by the free part of its disk. The lowest wins. */
+    load: number;
+    /** Absent if it can take the graph */
+    refusal?: string;
+}
+
+/** Where a new graph would go. */
+export interface PlacementExplanation {
+    /** Absent if no cell can take it */
+    chosen?: string;
+    candidates: PlacementCandidate[];
 }
 
 /** A step of the last plan; steps of subqueries are indented. */
@@ -1235,6 +1324,14 @@ export interface PutSchedule {
     cron?: string;
     /** Of `cron`; default: UTC */
     zone?: string;
+}
+
+/** All limits of a tier. */
+export interface PutTier {
+    /** Default: 100,000 */
+    slots?: number;
+    graphBytes?: number;
+    queryBytes?: number;
 }
 
 /** A request to post events to a URL. */
@@ -1394,6 +1491,17 @@ export interface Replica {
     clockOffsetMillis?: number;
 }
 
+/** Where a new graph may be placed. All that are given must hold. */
+export interface Requirements {
+    /** Default: standard, unless a cell or a parent decides */
+    tier?: string;
+    /** Of a member of the cell */
+    zone?: string;
+    cell?: string;
+    /** A graph. The new one stays in its cell, and moves with it. */
+    parent?: string;
+}
+
 /** The resolution of one conflict. */
 export interface Resolution {
     entity: string;
@@ -1524,6 +1632,8 @@ export interface RevokedKey {
 export interface RevokedToken {
     id: string;
     name: string;
+    /** Nodes that did not confirm the revocation. They refuse the token after `registry-grace` at the latest. */
+    unconfirmed?: string[];
 }
 
 /** One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`. */
@@ -1981,6 +2091,36 @@ export interface Task {
     maxWaitMs?: number;
 }
 
+/** A namespace of graphs and tokens. */
+export interface Tenant {
+    name: string;
+    graphs: number;
+    /** The secret of a new administrator. Only the first response to the request contains it. */
+    token?: string;
+}
+
+/** A page of tenants. `next` is the position of the next page, empty on the last one. */
+export interface TenantPage {
+    tenants: Tenant[];
+    next?: string;
+}
+
+/** A class of cells, with the limits of the graphs in them. */
+export interface Tier {
+    name: string;
+    /** Graphs in one cell */
+    slots: number;
+    /** Of one graph on disk, with its history; absent for no limit */
+    graphBytes?: number;
+    /** The working memory of one token on one node; absent for the limit of the node */
+    queryBytes?: number;
+}
+
+/** All tiers, by name. */
+export interface Tiers {
+    tiers: Tier[];
+}
+
 /** An access token. */
 export interface Token {
     id: string;
@@ -2057,10 +2197,13 @@ export interface Volume {
     lastOperation?: Operation;
 }
 
-/** A page of volumes. `next` is the position of the next page, empty on the last one. */
+/** A page of volumes. */
 export interface VolumePage {
     volumes: Volume[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** Did not answer, so their volumes are missing */
+    silentCells?: string[];
 }
 
 /** A receiver of events. */

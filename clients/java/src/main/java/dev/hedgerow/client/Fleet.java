@@ -1,13 +1,15 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.Cell.Placement;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.api.Volume;
-import dev.hedgerow.api.Volume.Placement;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
 import java.util.List;
+import java.util.Optional;
 
-/** Lists instances, volumes and placements. */
+/** Cells, tiers, instances, volumes and placements. */
 public final class Fleet {
     private final Transport transport;
 
@@ -23,8 +25,55 @@ public final class Fleet {
         return transport.get("/v1/volumes", Volume.Page.class).volumes();
     }
 
-    /** Fails with {@code placement_not_found} when the graph has none. */
+    /** The cell of a graph. */
     public Placement placement(String graph) {
         return transport.get("/v1/placements/" + Paths.segment(graph), Placement.class);
+    }
+
+    /** Where a new graph would go, and why. */
+    public Cell.Explanation explain(String name, Optional<Cell.Requirements> where) {
+        Paths path =
+                Paths.of("/v1/allocations/" + Paths.segment(name))
+                        .with("tier", where.flatMap(Cell.Requirements::tier))
+                        .with("zone", where.flatMap(Cell.Requirements::zone))
+                        .with("cell", where.flatMap(Cell.Requirements::cell))
+                        .with("parent", where.flatMap(Cell.Requirements::parent));
+        return transport.get(path.toString(), Cell.Explanation.class);
+    }
+
+    public List<Cell> cells() {
+        return transport.get("/v1/cells", Cell.Cells.class).cells();
+    }
+
+    /** Adds a cell. The result has the token for its first node. */
+    public Cell createCell(String name, Optional<String> tier) {
+        return transport.post("/v1/cells", new Cell.CreateCell(name, tier), null, Cell.class);
+    }
+
+    /** Excludes a cell from new placements. */
+    public Cell cordon(String cell) {
+        return transport.post(path(cell) + "/cordon", null, null, Cell.class);
+    }
+
+    public Cell uncordon(String cell) {
+        return transport.post(path(cell) + "/uncordon", null, null, Cell.class);
+    }
+
+    /** Fails with {@code wrong_state} while the cell has graphs. */
+    public Cell removeCell(String cell) {
+        return transport.delete(path(cell), null, Cell.class);
+    }
+
+    private static String path(String cell) {
+        return "/v1/cells/" + Paths.segment(cell);
+    }
+
+    public List<Cell.Tier> tiers() {
+        return transport.get("/v1/tiers", Cell.Tiers.class).tiers();
+    }
+
+    /** Creates a tier, or replaces all its limits. */
+    public Cell.Tier putTier(String name, Cell.PutTier limits) {
+        return transport.put("/v1/tiers/" + Paths.segment(name), limits, Cell.Tier.class);
     }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import dev.hedgerow.kernel.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class Graphs {
     public Graph create(String name) {
         return transport.post(
                 "/v1/graphs",
-                new Graph.CreateGraph(name, Optional.empty(), Optional.empty()),
+                new Graph.CreateGraph(name, Optional.empty(), Optional.empty(), Optional.empty()),
                 null,
                 Graph.class);
     }
@@ -40,8 +41,15 @@ public final class Graphs {
      * @param key the idempotency key; generated when null
      */
     public Graph create(String name, String schema, String file, @Nullable String key) {
-        var body = new Graph.CreateGraph(name, Optional.of(schema), Optional.of(file));
+        var body =
+                new Graph.CreateGraph(
+                        name, Optional.of(schema), Optional.of(file), Optional.empty());
         return transport.post("/v1/graphs", body, key, Graph.class);
+    }
+
+    /** Creates a graph, possibly in a certain tier, zone or cell. */
+    public Graph create(Graph.CreateGraph request) {
+        return transport.post("/v1/graphs", request, null, Graph.class);
     }
 
     public Graph.Page list(Optional<Integer> limit, Optional<String> after) {
@@ -69,14 +77,39 @@ public final class Graphs {
      * @param match a pattern, in which {@code *} stands for any characters
      */
     public List<Graph> all(Optional<String> match) {
+        Graph.Page whole = whole(match);
+        if (whole.offline().isPresent()) {
+            throw ClientException.local(
+                    Failure.UNAVAILABLE,
+                    "The list would lack graphs of the cells %s; try again"
+                            .formatted(
+                                    whole.offline().get().stream()
+                                            .map(Graph.Offline::cell)
+                                            .distinct()
+                                            .toList()));
+        }
+        return whole.graphs();
+    }
+
+    /**
+     * {@link #all(Optional)} as one page, which names the graphs of silent cells instead of
+     * failing.
+     */
+    public Graph.Page whole(Optional<String> match) {
         var graphs = new ArrayList<Graph>();
+        var offline = new ArrayList<Graph.Offline>();
         Optional<String> after = Optional.empty();
         do {
             Graph.Page page = list(match, Optional.of(PAGE), after);
             graphs.addAll(page.graphs());
+            page.offline().ifPresent(offline::addAll);
             after = page.next();
         } while (after.isPresent());
-        return graphs;
+        return new Graph.Page(
+                graphs,
+                after,
+                offline.isEmpty() ? Optional.empty() : Optional.of(offline),
+                Optional.empty());
     }
 
     public Graph show(String name) {

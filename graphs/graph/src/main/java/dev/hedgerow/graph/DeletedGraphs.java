@@ -38,7 +38,7 @@ public final class DeletedGraphs {
      */
     public void delete(Transaction tx, GraphId id) {
         CatalogEntry entry = graphs.entry(tx, id);
-        graphs.count(tx, entry.tenant(), entry.actor(), -1);
+
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())));
         tx.put(GraphKeys.deleted(entry.tenant(), id), Tuple.of(store.time().toEpochMilli()));
@@ -92,7 +92,7 @@ public final class DeletedGraphs {
         BranchName.checked("graph", name);
         unmark(tx, deleted);
         graphs.takeName(tx, deleted, name);
-        graphs.count(tx, deleted.tenant(), deleted.actor(), 1);
+
         move(tx, GraphKeys.hiddenBranches(id), branch -> GraphKeys.branch(id, branch));
     }
 

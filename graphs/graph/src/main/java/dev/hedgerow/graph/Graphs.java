@@ -33,7 +33,6 @@ import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -130,7 +129,7 @@ public final class Graphs {
             String actor,
             Optional<CommitTimestamp> created) {
         requireFree(tx, tenant, name);
-        count(tx, tenant, actor, 1);
+
         tx.put(GraphKeys.name(tenant, name), Tuple.of(id.value()));
         if (created.isPresent()) {
             tx.put(graphKey(id), Tuple.of(tenant, name, actor, created.get(), null));
@@ -303,32 +302,6 @@ public final class Graphs {
         }
     }
 
-    /** The number of the tenant's graphs. */
-    public RowCounter counter(String tenant) {
-        return new RowCounter(
-                GraphKeys.graphCount(tenant), reader -> entries(reader, tenant).count());
-    }
-
-    /** The number of the tenant's graphs that the actor has created. */
-    public RowCounter counter(String tenant, String actor) {
-        return new RowCounter(
-                GraphKeys.graphCount(tenant, actor),
-                reader ->
-                        entries(reader, tenant)
-                                .map(name -> entry(reader, new GraphId(name.tuple().string(0))))
-                                .filter(graph -> graph.actor().equals(actor))
-                                .count());
-    }
-
-    private static Stream<Entry> entries(Reader reader, String tenant) {
-        return StreamSupport.stream(reader.stream(GraphKeys.names(tenant)).spliterator(), false);
-    }
-
-    void count(Transaction tx, String tenant, String actor, long delta) {
-        counter(tenant).add(tx, delta);
-        counter(tenant, actor).add(tx, delta);
-    }
-
     /** {@link #list(String, Optional, int)} at the reader's timestamp. */
     public List<CatalogEntry> list(
             Reader reader, String tenant, Optional<String> after, int limit) {
@@ -337,6 +310,19 @@ public final class Graphs {
         return reader.scan(rest, limit, Direction.ASCENDING).stream()
                 .map(entry -> entry(reader, new GraphId(entry.tuple().string(0))))
                 .toList();
+    }
+
+    /** The ids of the graphs of all tenants. */
+    public Stream<GraphId> all(Reader reader) {
+        return StreamSupport.stream(reader.stream(GraphKeys.names()).spliterator(), false)
+                .map(name -> new GraphId(name.tuple().string(0)));
+    }
+
+    /** Counts {@link #all}. */
+    public long count() {
+        try (var now = store.snapshot()) {
+            return all(now).count();
+        }
     }
 
     /** Renames the graph. Its id and all references to it stay. */

@@ -26,9 +26,27 @@ public record Graph(
         Map<String, Long> counts,
         Optional<Freshness> freshness,
         Optional<Operation> lastOperation) {
-    /** A page of graphs. {@code next} is the position of the next page, empty on the last one. */
+    /**
+     * A page of graphs.
+     *
+     * @param next the position of the next page, empty on the last one
+     * @param offline in the order by name: further graphs of this page
+     * @param silentCells in other orders: they did not answer, so their graphs are missing
+     */
     @SchemaName("GraphPage")
-    public record Page(List<Graph> graphs, Optional<String> next) {}
+    public record Page(
+            List<Graph> graphs,
+            Optional<String> next,
+            Optional<List<Offline>> offline,
+            Optional<List<String>> silentCells) {
+        public Page(List<Graph> graphs, Optional<String> next) {
+            this(graphs, next, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /** A graph whose cell did not answer for it. */
+    @SchemaName("OfflineGraph")
+    public record Offline(String id, String name, String cell) {}
 
     /**
      * A request to create a graph.
@@ -40,7 +58,8 @@ public record Graph(
     public record CreateGraph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
             Optional<String> schema,
-            Optional<String> file) {}
+            Optional<String> file,
+            Optional<Cell.Requirements> placement) {}
 
     /** The new name of a graph. */
     public record RenameGraph(

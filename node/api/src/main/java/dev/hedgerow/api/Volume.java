@@ -33,22 +33,17 @@ public record Volume(
         Optional<String> instance,
         long epoch,
         Optional<Operation> lastOperation) {
-    /** A page of volumes. {@code next} is the position of the next page, empty on the last one. */
+    /**
+     * A page of volumes.
+     *
+     * @param next the position of the next page, empty on the last one
+     * @param silentCells did not answer, so their volumes are missing
+     */
     @SchemaName("VolumePage")
-    public record Page(List<Volume> volumes, Optional<String> next) {}
-
-    /** The volume and the instance of a graph's projection. */
-    public record Placement(
-            String graph,
-            String name,
-            String owner,
-            String tenant,
-            String volume,
-            Optional<String> instance,
-            Optional<String> parent,
-            boolean subgraph,
-            @Constraint(oneOf = {"reserved", "creating", "active", "moving", "deleting", "deleted"})
-                    String state,
-            long epoch,
-            Optional<String> route) {}
+    public record Page(
+            List<Volume> volumes, Optional<String> next, Optional<List<String>> silentCells) {
+        public Page(List<Volume> volumes, Optional<String> next) {
+            this(volumes, next, Optional.empty());
+        }
+    }
 }

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.bolt.BoltEndpoint;
+import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Route;
@@ -64,6 +65,7 @@ public final class Main {
     private final NodeConfiguration configuration;
     private final Environment world;
     private final RestContext restContext;
+    private final Gateway gateway;
     private final AtomicReference<Optional<Node>> node = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<DynamoDbEndpoint>> tables =
             new AtomicReference<>(Optional.empty());
@@ -80,6 +82,7 @@ public final class Main {
                         configuration.quotas(),
                         LIMITS.bodies().memoryMax(),
                         configuration.data().resolve("uploads"));
+        this.gateway = new Gateway(restContext, world);
         this.startedAt = world.clock().instant();
     }
 
@@ -215,6 +218,7 @@ public final class Main {
                             .flatMap(requested -> open(requested, started, tls, meters)));
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
+            gateway.open(started.useCases().fleet(), started.cellClient(), meters);
             restContext.open(started.useCases(), started.id());
             started.measure(meters, configuration.data(), world);
             started.warmUp(world);
@@ -230,7 +234,10 @@ public final class Main {
 
     private void printAddresses(NodeFiles files, String url) {
         System.out.println("hedgerow: data in " + configuration.data());
-        System.out.println("hedgerow: the administrator's token is in " + files.tokenFile());
+        System.out.println(
+                node.get().orElseThrow().useCases().accessTokens().areHere()
+                        ? "hedgerow: the administrator's token is in " + files.tokenFile()
+                        : "hedgerow: this is a cell of a fleet, and accepts its tokens");
         bolt.get()
                 .ifPresent(server ->
                         System.out.println(
@@ -344,8 +351,9 @@ public final class Main {
     }
 
     private Routes routes(PrometheusMeterRegistry meters) {
-        List<Route> rest = restContext.routes();
+        List<Route> rest = gateway.routes();
         var routes = new ArrayList<Route>(rest);
+        routes.add(gateway.link());
         routes.add(new McpRoute(rest, restContext::authenticate, buildVersion(), world).route());
         routes.addAll(
                 new StatusRoutes(

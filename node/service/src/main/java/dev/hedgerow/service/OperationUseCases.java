@@ -153,7 +153,7 @@ public final class OperationUseCases {
      * Whether the operation belongs to the caller's tenant, and all its targets are in the caller's
      * scope.
      */
-    private static boolean isFor(Principal principal, Operation operation) {
+    private boolean isFor(Principal principal, Operation operation) {
         // tables have no tenant: their operations count as those of the node's own
         String tenant =
                 operation.targets().getFirst().kind().equals("table")
@@ -168,7 +168,9 @@ public final class OperationUseCases {
                         .map(target -> new GraphId(target.id()))
                         .toList();
         return principal.scope().graphs().isEmpty()
-                || (!graphs.isEmpty() && graphs.stream().allMatch(principal.scope()::includes));
+                || (!graphs.isEmpty()
+                        && graphs.stream()
+                                .allMatch(graphId -> authorizer.includes(principal, graphId)));
     }
 
     /** Cancels an operation. This needs the same right as starting it. */

@@ -208,6 +208,9 @@ public final class SourceUseCases {
     public Proposal plan(Principal principal, Upstream upstream) {
         // tables and the operator's directories belong to no graph
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "add a source");
+        if (SourceContext.isTable(upstream.address())) {
+            authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "follow a table");
+        }
         return planner.plan(principal, upstream);
     }
 
@@ -287,7 +290,7 @@ public final class SourceUseCases {
                 only.orElseGet(() -> SourceStore.SETTINGS.all(now).keySet()).stream()
                         .filter(id -> SourceStore.SETTINGS.find(now, id).isPresent())
                         .map(GraphId::new)
-                        .filter(principal.scope()::includes)
+                        .filter(graphId -> authorizer.includes(principal, graphId))
                         .map(id -> parts.graphs().entry(now, id))
                         .filter(each ->
                                 each.tenant().equals(principal.tenant())

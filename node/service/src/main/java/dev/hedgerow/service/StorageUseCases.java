@@ -203,32 +203,34 @@ public final class StorageUseCases {
      */
     public OperationId purge(Principal principal, String graph, Optional<String> key) {
         authorizer.checkErasure(principal, "purge a graph");
-        return start(
-                principal,
-                "purge a graph",
-                key,
-                "purge graph " + graph,
-                (tx, origin) -> {
-                    Optional<CatalogEntry> deleted =
-                            serviceDependencies
-                                            .graphs()
-                                            .find(tx, principal.tenant(), graph)
-                                            .isPresent()
-                                    ? Optional.empty()
-                                    : deletion.find(tx.snapshot(), principal, graph);
-                    CatalogEntry entry =
-                            deleted.orElseGet(() ->
-                                    authorizer.graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.ADMINISTER,
-                                            "purge a graph",
-                                            graph));
-                    if (deleted.isEmpty()) {
-                        deletion.deleteNow(tx, entry, principal.actor());
-                    }
-                    return deletion.purge(tx, entry, origin);
-                });
+        try (var change = serviceDependencies.cells().catalog().begin()) {
+            return start(
+                    principal,
+                    "purge a graph",
+                    key,
+                    "purge graph " + graph,
+                    (tx, origin) -> {
+                        Optional<CatalogEntry> deleted =
+                                serviceDependencies
+                                                .graphs()
+                                                .find(tx, principal.tenant(), graph)
+                                                .isPresent()
+                                        ? Optional.empty()
+                                        : deletion.find(tx.snapshot(), principal, graph);
+                        CatalogEntry entry =
+                                deleted.orElseGet(() ->
+                                        authorizer.graph(
+                                                tx,
+                                                principal,
+                                                AccessLevel.ADMINISTER,
+                                                "purge a graph",
+                                                graph));
+                        if (deleted.isEmpty()) {
+                            deletion.deleteNow(tx, entry, principal.actor());
+                        }
+                        return deletion.purge(tx, change, entry, origin);
+                    });
+        }
     }
 
     private OperationId start(
@@ -290,7 +292,7 @@ public final class StorageUseCases {
      */
     public CreatedBackup backup(
             Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "back up the node");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up the node");
         String act = "backup " + folder;
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
         if (earlier.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.egress.Egress;
@@ -19,7 +20,6 @@ import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.ChangeRule;
 import dev.hedgerow.service.job.RemoveGraph;
-import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.retention.CompactGraph;
 import dev.hedgerow.service.retention.Erase;
@@ -31,6 +31,7 @@ import dev.hedgerow.service.session.Databases;
 import dev.hedgerow.service.source.RefreshSource;
 import dev.hedgerow.service.source.SourceContext;
 import dev.hedgerow.store.Store;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ public final class UseCases {
     private final Erase erase;
     private final CompactGraph compactGraph;
     private final GraphDeletion deletion;
-    private final ReplaceInstance replaceInstance;
+    private final FleetUseCases fleet;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
     private final ApplySchemaToGraphs applySchemaToGraphs;
@@ -69,7 +70,7 @@ public final class UseCases {
     private final AutomationUseCases automation;
     private final SourceUseCases sources;
 
-    public UseCases(ServiceDependencies parts, Quotas quotas) {
+    public UseCases(ServiceDependencies parts, Quotas quotas, Duration registryGrace) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
         authorizer = new Authorizer(parts.graphs(), sizes);
         var once = new IdempotentExecutor(parts.store(), parts.environment());
@@ -77,12 +78,12 @@ public final class UseCases {
         erase = Erase.of(parts);
         compactGraph = new CompactGraph(parts.store(), parts.graphs());
         deletion = new GraphDeletion(parts, removeGraph, erase);
-        replaceInstance = ReplaceInstance.of(parts);
+        fleet = new FleetUseCases(parts, authorizer, once);
         var unfinished = new UnfinishedChange(parts.operations());
         applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
         changeRule = new ChangeRule(parts.graphs(), parts.operations(), authorizer, applySchema);
         applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
-        graphs = new GraphUseCases(parts, authorizer, once, deletion, quotas);
+        graphs = new GraphUseCases(parts, authorizer, once, deletion);
         schemas =
                 new SchemaUseCases(
                         parts, authorizer, once, applySchema, applySchemaToGraphs, unfinished);
@@ -93,8 +94,10 @@ public final class UseCases {
         reviews = new ReviewUseCases(parts, authorizer, once, checks);
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
         graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
-        access = new AccessTokens(parts.store(), parts.environment());
-        var databases = new Databases(authorizer, graphs, branches);
+        access =
+                new AccessTokens(
+                        parts.store(), parts.cells().link(), registryGrace, parts.environment());
+        var databases = new Databases(authorizer, fleet, graphs, branches);
         cypher =
                 new CypherUseCases(
                         parts, authorizer, databases, new Commands(databases, changeRule), access);
@@ -104,13 +107,13 @@ public final class UseCases {
                 new OperationUseCases(
                         parts.operations(), authorizer, once, applySchema, changeRule);
 
-        tokens = new TokenUseCases(parts, authorizer, once, access);
+        tokens = new TokenUseCases(parts, authorizer, once, access, fleet);
         storage =
                 new StorageUseCases(parts, authorizer, once, sizes, deletion, erase, compactGraph);
         tableKeys = new TableKeys(parts.store(), parts.environment());
         keys = new KeyUseCases(parts, authorizer, once, tableKeys);
         tables = new TableUseCases(parts, authorizer, once);
-        cluster = new ClusterUseCases(parts, authorizer, replaceInstance);
+        cluster = new ClusterUseCases(parts, authorizer);
         var actions = new Actions(parts, authorizer, promotions, compactGraph);
         var refresh =
                 new RefreshSource(
@@ -134,7 +137,6 @@ public final class UseCases {
                 applySchema,
                 changeRule,
                 applySchemaToGraphs,
-                replaceInstance,
                 erase,
                 compactGraph,
                 deletion);
@@ -240,7 +242,12 @@ public final class UseCases {
         return tokens;
     }
 
-    /** The members of the cluster, and its instances, volumes and placements. */
+    /** Cells, tiers and placements. */
+    public FleetUseCases fleet() {
+        return fleet;
+    }
+
+    /** The members of the cluster, and its instances and volumes. */
     public ClusterUseCases cluster() {
         return cluster;
     }
@@ -254,6 +261,7 @@ public final class UseCases {
             Store store,
             Graphs graphs,
             Fleet fleet,
+            Cells cells,
             Operations operations,
             Queries queries,
             Tables tables,
@@ -270,7 +278,7 @@ public final class UseCases {
         }
 
         /** Runs work whose rows count against the working memory of the caller's token. */
-        <T> T charged(Principal principal, Supplier<T> work) {
+        public <T> T charged(Principal principal, Supplier<T> work) {
             return queries.withMemory(principal.account(), account -> account.bind(work));
         }
     }

@@ -7,6 +7,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.admin.PlacementOptions;
 import dev.hedgerow.cli.imports.GraphConversion;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,18 +55,20 @@ public final class GraphCommands {
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = SCHEMA)
                     Optional<Path> file,
             @Option(names = "--schema", paramLabel = "FILE.pg", description = "The same")
-                    Optional<Path> option)
+                    Optional<Path> option,
+            @Mixin PlacementOptions where)
             throws IOException {
         var graphs = session.node().graphs();
         Optional<Path> schema = file.or(() -> option).map(_ -> InputFiles.schema(file, option));
+        Optional<String> text =
+                schema.isEmpty() ? Optional.empty() : Optional.of(InputFiles.text(schema.get()));
         Graph graph =
-                schema.isEmpty()
-                        ? graphs.create(name)
-                        : graphs.create(
+                graphs.create(
+                        new Graph.CreateGraph(
                                 name,
-                                InputFiles.text(schema.get()),
-                                schema.get().getFileName().toString(),
-                                null);
+                                text,
+                                schema.map(path -> path.getFileName().toString()),
+                                where.requirements()));
         return session.answer(
                 graph,
                 g -> {
@@ -120,12 +124,20 @@ public final class GraphCommands {
         if (deleted) {
             return listDeleted(pattern);
         }
-        List<Graph> graphs = session.node().graphs().all(pattern);
+        Graph.Page all = session.node().graphs().whole(pattern);
+        all.offline()
+                .orElse(List.of())
+                .forEach(each ->
+                        session.terminal()
+                                .err()
+                                .printf(
+                                        "%s is offline: its cell %s did not answer%n",
+                                        each.name(), each.cell()));
         return session.answer(
-                new Graph.Page(graphs, Optional.empty()),
+                all,
                 _ ->
                         session.table(
-                                table(graphs),
+                                table(all.graphs()),
                                 pattern.map("No graph matches '%s'."::formatted)
                                         .orElse("There are no graphs.")));
     }

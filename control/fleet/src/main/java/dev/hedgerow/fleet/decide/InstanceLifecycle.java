@@ -6,6 +6,7 @@ import dev.hedgerow.fleet.InstanceState;
 import dev.hedgerow.fleet.registry.FieldLimits;
 import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.RegistryRowCodec;
+import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -94,15 +95,18 @@ public final class InstanceLifecycle {
 
     private static Instance alive(Transaction tx, Instance row) {
         return switch (row.state()) {
-            case READY, CORDONED, DRAINING -> row;
+            case READY -> row;
             case JOINING, LOST, RETIRED -> InstanceRows.put(tx, row.in(InstanceState.READY));
         };
     }
 
-    public Instance become(InstanceId id, InstanceState to) {
-        return store.transact(tx -> {
-            Instance row = InstanceRows.require(tx, id);
-            return row.state() == to ? row : InstanceRows.put(tx, row.in(to));
+    public void retire(InstanceId id) {
+        store.transact(tx -> {
+            InstanceRows.find(tx, id)
+                    .filter(row -> row.state() != InstanceState.RETIRED)
+                    .ifPresent(row -> InstanceRows.put(tx, row.in(InstanceState.RETIRED)));
+            VolumeRows.of(tx, id).forEach(volume -> VolumeRows.put(tx, volume.lost().retired()));
+            return id;
         });
     }
 

@@ -2,7 +2,6 @@ package dev.hedgerow.fleet.decide;
 
 import dev.hedgerow.fleet.Attachment;
 import dev.hedgerow.fleet.Instance;
-import dev.hedgerow.fleet.Route;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeProvider;
 import dev.hedgerow.fleet.VolumeSpace;
@@ -13,7 +12,6 @@ import dev.hedgerow.fleet.registry.RegistryRowCodec;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
@@ -210,16 +208,15 @@ public final class VolumeLifecycle {
         return here.keySet().stream().sorted().toList();
     }
 
-    public Path folder(Route route, GraphId graph) {
-        return here(route.volume())
-                .filter(attachment -> attachment.epoch() == route.epoch())
+    public Path folder(Volume volume) {
+        return here(volume.id())
+                .filter(attachment -> attachment.epoch() == volume.epoch())
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.STALE_EPOCH,
-                                ("volume %s of graph %s is not attached here "
-                                                + "under epoch %d; locate the graph again")
-                                        .formatted(route.volume(), graph, route.epoch())))
-                .folder(graph);
+                                "volume %s is not attached here under epoch %d; attach it again"
+                                        .formatted(volume.id(), volume.epoch())))
+                .root();
     }
 
     public void close() {

@@ -5,14 +5,16 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.Quota;
 import java.io.InputStream;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
-/** A request as a handler sees it. Its body can be read once. */
+/** A request as a handler sees it. A body that is read as a stream or a form can be read once. */
 public final class Call {
     private static final int KEY_MAX = 128;
     private static final String BEARER = "bearer ";
@@ -21,6 +23,7 @@ public final class Call {
     private final Map<String, String> parameters;
     private final Map<String, String> query;
     private final Content content;
+    private volatile boolean isConsumed;
 
     Call(Head head, Map<String, String> parameters, Map<String, String> query, Content content) {
         this.head = head;
@@ -82,6 +85,32 @@ public final class Call {
 
     public Optional<String> header(String name) {
         return Optional.ofNullable(head.headers().get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    /** By their names in lower case. */
+    public Map<String, String> headers() {
+        return head.headers();
+    }
+
+    /** The encoded path with the query. */
+    public String target() {
+        var target = new StringJoiner("&", head.path() + "?", "").setEmptyValue(head.path());
+        query.forEach((name, value) ->
+                target.add(
+                        URLEncoder.encode(name, StandardCharsets.UTF_8)
+                                + "="
+                                + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+        return target.toString();
+    }
+
+    /** Whether the body is used up, so that the call cannot be handled again. */
+    public boolean isConsumed() {
+        return isConsumed;
+    }
+
+    /** A body that is not JSON. */
+    public byte[] binary(int bytesMax) {
+        return content.whole(bytesMax);
     }
 
     /** The bearer token. */
@@ -163,6 +192,7 @@ public final class Call {
 
     /** The body as a stream, within the limit for uploads. */
     public InputStream stream() {
+        isConsumed = true;
         return content.stream();
     }
 
@@ -171,6 +201,7 @@ public final class Call {
      * form.
      */
     public Form form(String filePart) {
+        isConsumed = true;
         return content.form(filePart);
     }
 
@@ -197,6 +228,8 @@ public final class Call {
         <T> T json(Class<T> type);
 
         byte[] bytes();
+
+        byte[] whole(long bytesMax);
 
         InputStream stream();
 

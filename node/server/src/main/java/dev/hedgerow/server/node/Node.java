@@ -1,5 +1,9 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Membership;
+import dev.hedgerow.cells.Placements;
+import dev.hedgerow.cells.Tier;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.columns.CypherExpressions;
@@ -14,7 +18,6 @@ import dev.hedgerow.fleet.Heartbeat;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.LocalVolumes;
-import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.graph.DeletedGraphs;
@@ -28,6 +31,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.server.cell.CellClient;
 import dev.hedgerow.server.csv.CsvFiles;
 import dev.hedgerow.server.rest.source.SourceMeters;
 import dev.hedgerow.service.AutomationUseCases;
@@ -53,7 +57,7 @@ import java.util.function.Consumer;
 /** All components of a node except its servers. */
 public final class Node implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Node.class.getName());
-    private static final String ZONE = "local";
+    private static final int SUBGRAPHS_MAX = 100;
     private static final String DEPOSED =
             "A newer process has joined as this instance; this one is rejected from now on";
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
@@ -71,7 +75,9 @@ public final class Node implements AutoCloseable {
     private final UseCases useCases;
     private final Heartbeat heartbeat;
     private final NodeMeters meters;
-    private final VolumeId volumeId;
+    private final CellClient cellClient;
+    private final Cells cells;
+    private final CellHeartbeat cellHeartbeat;
     private final String id;
 
     private Node(NodeConfiguration configuration, String address, Environment environment) {
@@ -79,55 +85,86 @@ public final class Node implements AutoCloseable {
         store = new StartupStore(store(configuration, environment));
         Identity identity = Identity.next(configuration.data(), store, environment);
         var volumes = new LocalVolumes(configuration.data().resolve("volumes"));
-        fleet = new Fleet(store, environment, List.of(Tier.STANDARD), volumes);
+        fleet = new Fleet(store, environment, volumes);
         var restoredDataFolder = new RestoredDataFolder(configuration.data());
         if (restoredDataFolder.isDue()) {
             restoredDataFolder.fence(store);
             volumes.create(identity.volume());
         }
-        Instance joined =
-                fleet.registerInstance(
-                        identity.instance(),
-                        spec(configuration, address),
-                        Long.toString(identity.incarnation()));
+        cellClient = new CellClient(environment);
+        cells = cells(configuration, identity, environment);
+        Instance joined = register(identity, spec(configuration, address));
         Volume volume = attach(identity.volume(), joined);
-        var operations = new Operations(store, environment);
+        var operations = new Operations(store, cells.link().self(), environment);
         Graphs graphs = graphs(configuration, environment);
         models = models(configuration, environment);
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
-        queries.dropDeletedGraphs();
-        tables = new Tables(store, operations, environment, RegistryTables.of(fleet, operations));
 
-        useCases =
-                new UseCases(
-                        new ServiceDependencies(
-                                store,
-                                graphs,
-                                fleet,
-                                operations,
-                                queries,
-                                tables,
-                                cluster,
-                                egress(configuration),
-                                environment),
-                        configuration.quotas());
+        tables =
+                new Tables(
+                        store,
+                        operations,
+                        environment,
+                        RegistryTables.of(fleet, cells, operations));
+
+        var parts =
+                new ServiceDependencies(
+                        store,
+                        graphs,
+                        fleet,
+                        cells,
+                        operations,
+                        queries,
+                        tables,
+                        cluster,
+                        egress(configuration),
+                        environment);
+        useCases = new UseCases(parts, configuration.quotas(), configuration.cell().grace());
         if (restoredDataFolder.isDue()) {
             restoredDataFolder.complete();
         }
-        tables.scheduleMaintenance();
-        useCases.storage().scheduleExpiry();
-        useCases.automation().startSensor();
+        startMaintenance();
         runner = runner(operations, configuration);
         runner.start(identity.instance(), identity.incarnation());
         var deleted = new DeletedGraphs(store, graphs);
-        meters = new NodeMeters(fleet, graphs, queries, operations, deleted, environment);
-        volumeId = volume.id();
+        meters = new NodeMeters(store, graphs, queries, operations, deleted, environment);
+
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
+        cellHeartbeat = new CellHeartbeat(configuration, parts, joined.id());
+        cellHeartbeat.start(useCases.accessTokens(), cellClient);
         store.endStartup();
         useCases.sources().start(configuration.workers());
+    }
+
+    private Cells cells(
+            NodeConfiguration configuration, Identity identity, Environment environment) {
+        configuration
+                .cell()
+                .token()
+                .ifPresent(token -> Membership.join(store, cellClient, token, identity.instance()));
+        UseCases.Quotas quotas = configuration.quotas();
+        return Cells.open(
+                store,
+                cellClient,
+                new Placements.Limits(
+                        quotas.tenant().graphs(), quotas.token().graphs(), SUBGRAPHS_MAX),
+                environment);
+    }
+
+    private Instance register(Identity identity, InstanceSpec spec) {
+        return fleet.registerInstance(
+                identity.instance(), spec, Long.toString(identity.incarnation()));
+    }
+
+    private void startMaintenance() {
+        queries.limitMemory(() -> cells.link().topology().tier().queryBytes());
+        queries.dropDeletedGraphs();
+        tables.scheduleMaintenance();
+        useCases.storage().scheduleExpiry();
+        useCases.automation().startSensor();
     }
 
     private static Egress egress(NodeConfiguration configuration) {
@@ -164,7 +201,6 @@ public final class Node implements AutoCloseable {
         return fleet.startHeartbeat(
                 self,
                 () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
-                useCases.cluster()::replaceLost,
                 () -> LOG.log(Level.ERROR, DEPOSED));
     }
 
@@ -179,9 +215,13 @@ public final class Node implements AutoCloseable {
     }
 
     private Volume attach(VolumeId id, Instance joined) {
-        var _ =
-                fleet.registerVolume(
-                        id, new VolumeSpec(ZONE, Tier.STANDARD.name(), LocalVolumes.NAME));
+        if (store.transact(tx -> fleet.volume(tx, id)).isEmpty()) {
+            var _ =
+                    fleet.registerVolume(
+                            id,
+                            new VolumeSpec(
+                                    joined.spec().zone(), joined.spec().tier(), LocalVolumes.NAME));
+        }
         Volume volume = fleet.attach(id, joined);
         var _ = fleet.reportSpace(volume.id());
         return volume;
@@ -229,14 +269,15 @@ public final class Node implements AutoCloseable {
         return new Node(configuration, address, environment);
     }
 
-    private static InstanceSpec spec(NodeConfiguration configuration, String address) {
+    private InstanceSpec spec(NodeConfiguration configuration, String address) {
         var runtime = Runtime.getRuntime();
+        Tier tier = cells.link().topology().tier();
         return new InstanceSpec(
-                address,
-                ZONE,
-                Tier.STANDARD.name(),
+                configuration.cell().advertised(address),
+                configuration.cell().zone(),
+                tier.name(),
                 new Capacity(
-                        Tier.STANDARD.slots(),
+                        tier.slots(),
                         configuration.data().toFile().getUsableSpace(),
                         runtime.maxMemory()),
                 Map.of());
@@ -280,6 +321,11 @@ public final class Node implements AutoCloseable {
     /** Issues a certificate of the cluster for the ports of this node. */
     void certify(Collection<String> names) {
         cluster.orElseThrow().certify(names);
+    }
+
+    /** Its connections to other cells. */
+    public CellClient cellClient() {
+        return cellClient;
     }
 
     public UseCases useCases() {
@@ -340,7 +386,8 @@ public final class Node implements AutoCloseable {
                 .register(registry);
         SourceMeters.register(useCases.sources(), registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
-        meters.start(registry, data, volumeId, environment);
+        meters.start(registry, data, environment);
+        cellHeartbeat.measure(registry);
     }
 
     /** Gives the leadership of the cluster to another node before this one stops. */
@@ -352,10 +399,12 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         heartbeat.close();
+        cellHeartbeat.close();
         useCases.sources().stop();
         useCases.automation().stopSensor();
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);
+        cellClient.close();
         models.close();
         queries.search().close();
         fleet.close();

@@ -34,6 +34,7 @@ public record NodeConfiguration(
         Quotas quotas,
         LogOptions logging,
         ClusterOptions cluster,
+        CellOptions cell,
         EgressSettings egress) {
     /** What the node may reach outside itself. */
     public record EgressSettings(

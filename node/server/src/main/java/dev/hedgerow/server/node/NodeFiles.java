@@ -228,6 +228,9 @@ public final class NodeFiles {
      * tokens, for example a restored one, accepts the token of the file.
      */
     public void token(AccessTokens tokens) {
+        if (!tokens.areHere()) {
+            return;
+        }
         Path made = data.resolve("token.new");
         try {
             if (Files.exists(tokenFile())) {

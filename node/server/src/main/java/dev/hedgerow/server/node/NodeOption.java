@@ -58,6 +58,31 @@ public enum NodeOption {
             "names and addresses, with commas",
             "What clients call this node, for the certificate of the cluster. It always has `localhost`, `127.0.0.1`, "
                     + "`bind` and the host of `cluster-address`."),
+    TLS_AUTHORITY(
+            "tls-authority",
+            "none",
+            "a PEM file",
+            "The authority of `tls-certificate`, which other [cells](fleet.md) then trust for this one. A public authority needs none."),
+    CELL_TOKEN(
+            "cell-token",
+            "none",
+            "a token",
+            "Makes a new node the first one of a [cell](fleet.md). `hedgerow cell create` prints the token. Later starts do not need it."),
+    ZONE(
+            "zone",
+            "local",
+            "a name",
+            "The failure domain of this node, such as an availability zone. A new graph can ask for one."),
+    ADVERTISE(
+            "advertise",
+            "none",
+            "a name or an address",
+            "The host by which other cells reach the REST port of this node, if that is not `bind`."),
+    REGISTRY_GRACE(
+            "registry-grace",
+            "900",
+            "10 to 86400",
+            "For so many seconds a node accepts the tokens that it knows while it does not reach the control cell. A revocation takes at most so long."),
     UNSIGNED(
             "unsigned",
             "false",
@@ -292,7 +317,7 @@ public enum NodeOption {
 
     /** Whether its value is never shown. */
     boolean isSecret() {
-        return this == JOIN_TOKEN || this == S3_SECRET_KEY;
+        return this == CELL_TOKEN || this == JOIN_TOKEN || this == S3_SECRET_KEY;
     }
 
     static Optional<NodeOption> of(String key) {

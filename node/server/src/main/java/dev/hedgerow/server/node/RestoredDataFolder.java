@@ -133,6 +133,7 @@ public final class RestoredDataFolder {
         var _ =
                 store.transact(tx -> {
                     LostCommits.record(tx, backup);
+                    AccessTokens.invalidateCaches(tx);
                     return backup;
                 });
         if (lines.contains(REVOKE)) {

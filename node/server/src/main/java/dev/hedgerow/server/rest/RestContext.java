@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.cell.CellRoutes;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.limit.Quota;
@@ -102,6 +103,7 @@ public final class RestContext {
         routes.addAll(new SourceRoutes(this).routes());
         routes.addAll(new StorageRoutes(this).routes());
         routes.addAll(new FleetRoutes(this).routes());
+        routes.addAll(new CellRoutes(this).routes());
         routes.addAll(new ClusterRoutes(this).routes());
         routes.addAll(new TokenRoutes(this).routes());
         routes.addAll(sessions.routes());
@@ -134,7 +136,7 @@ public final class RestContext {
      * {@link #caller(Call)} for the few routes that a token which is limited to stored queries may
      * use.
      */
-    Principal anyCaller(Call call) {
+    public Principal anyCaller(Call call) {
         return admitted(call, anyAuthenticated(call));
     }
 
@@ -190,9 +192,12 @@ public final class RestContext {
 
     /** {@link #authenticated(Call)} that accepts a token which is limited to stored queries. */
     Principal anyAuthenticated(Call call) {
-        return useCases()
-                .accessTokens()
-                .anyCaller(required(call.token().or(() -> sessions.secret(call))));
+        return useCases().accessTokens().anyCaller(secret(call));
+    }
+
+    /** The bearer token of a call, or that of its session. */
+    public String secret(Call call) {
+        return required(call.token().or(() -> sessions.secret(call)));
     }
 
     /** Says later whether the token or session of a call is still valid. */

@@ -25,7 +25,7 @@ tags:
   - {name: cypher, description: "Cypher queries, and the releases that decide which commit they read"}
   - {name: sources, description: "Databases and directories that graphs are kept equal to"}
   - {name: operations, description: "Background operations and their steps"}
-  - {name: fleet, description: "Instances, volumes and placements"}
+  - {name: fleet, description: "Cells, tiers, instances, volumes and placements"}
   - {name: cluster, description: "The members of a cluster"}
   - {name: tables, description: "Operations of the DynamoDB API"}
   - {name: access, description: "Access tokens and access keys"}
@@ -433,7 +433,7 @@ paths:
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}/files/{file}:
-    parameters: [{$ref: "#/components/parameters/import"}, {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}, {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}]
     put:
       tags: [rows]
       operationId: sendImportFile
@@ -447,7 +447,7 @@ paths:
         "200": {description: The file has arrived, content: {application/json: {schema: {$ref: "#/components/schemas/ImportFile"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}/proposal:
-    parameters: [{$ref: "#/components/parameters/import"}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
     post:
       tags: [rows]
       operationId: proposeImport
@@ -465,7 +465,7 @@ paths:
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}/load:
-    parameters: [{$ref: "#/components/parameters/import"}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
     post:
       tags: [rows]
       operationId: loadImport
@@ -484,7 +484,7 @@ paths:
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}:
-    parameters: [{$ref: "#/components/parameters/import"}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
     delete:
       tags: [rows]
       operationId: endImport
@@ -1320,7 +1320,111 @@ paths:
       tags: [fleet]
       operationId: showPlacement
       responses:
-        "200": {description: The volume that the graph belongs to, content: {application/json: {schema: {$ref: "#/components/schemas/Placement"}}}}
+        "200": {description: The cell of the graph, content: {application/json: {schema: {$ref: "#/components/schemas/Placement"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/allocations/{name}:
+    parameters: [{name: name, in: path, required: true, schema: {type: string}}]
+    get:
+      tags: [fleet]
+      operationId: explainPlacement
+      description: Says which cell would get a new graph of this name, and why the others would not.
+      parameters: [{name: tier, in: query, schema: {type: string}}, {name: zone, in: query, schema: {type: string}}, {name: cell, in: query, schema: {type: string}}, {name: parent, in: query, schema: {type: string}}]
+      responses:
+        "200": {description: The cells that were considered, content: {application/json: {schema: {$ref: "#/components/schemas/PlacementExplanation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells:
+    get:
+      tags: [fleet]
+      operationId: listCells
+      description: Lists the cells of the fleet. Only the tenant `default` operates it.
+      responses:
+        "200": {description: The cells, content: {application/json: {schema: {$ref: "#/components/schemas/Cells"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [fleet]
+      operationId: createCell
+      description: Adds a cell. For one that has no node yet, it replaces the token.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateCell"}}}}
+      responses:
+        "201": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    delete:
+      tags: [fleet]
+      operationId: removeCell
+      description: Removes a cell permanently. It fails with `wrong_state` while the cell has graphs.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/cordon:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [fleet]
+      operationId: cordonCell
+      description: The cell serves its graphs, and gets no new ones.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/uncordon:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [fleet]
+      operationId: uncordonCell
+      description: The cell gets new graphs again.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tiers:
+    get:
+      tags: [fleet]
+      operationId: listTiers
+      description: Lists the tiers that a new graph can ask for.
+      responses:
+        "200": {description: The tiers, content: {application/json: {schema: {$ref: "#/components/schemas/Tiers"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tiers/{tier}:
+    parameters: [{name: tier, in: path, required: true, schema: {type: string}}]
+    put:
+      tags: [fleet]
+      operationId: putTier
+      description: Creates a tier, or replaces all its limits.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutTier"}}}}
+      responses:
+        "200": {description: The tier, content: {application/json: {schema: {$ref: "#/components/schemas/Tier"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants:
+    get:
+      tags: [access]
+      operationId: listTenants
+      description: Lists the tenants by name.
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: The tenants, content: {application/json: {schema: {$ref: "#/components/schemas/TenantPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [access]
+      operationId: createTenant
+      description: Creates a tenant with a token that administers it.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateTenant"}}}}
+      responses:
+        "201": {description: The tenant, content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants/{tenant}/tokens:
+    parameters: [{name: tenant, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [access]
+      operationId: createTenantToken
+      description: Creates a further token that administers the tenant.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "201": {description: The tenant, content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/cluster:
     get:
@@ -1689,6 +1793,7 @@ components:
     limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
     after: {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
     numbers: {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {enum: [plain, safe]}}
+    importGraph: {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
     import: {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
     idempotencyKey: {name: Idempotency-Key, in: header, description: "1 to 128 characters that the client chooses, different for each write", schema: {type: string, minLength: 1, maxLength: 128}}
     lockToken: {name: X-Materialization-Lock-Token, in: header, description: "The token of a materialization lock that the caller holds", schema: {type: string}}
@@ -1779,6 +1884,40 @@ components:
         graphs: {type: integer}
         bytes: {type: integer}
         memoryBytes: {type: integer}
+    Cell:
+      description: "One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat."
+      type: object
+      required: [name, number, state, silent, tier, members, graphs, slots, storedBytes, freeBytes, memoryBytes]
+      properties:
+        name: {type: string}
+        number: {type: integer, description: "0 for the control cell"}
+        state: {type: string, enum: [joining, ready, cordoned, removed]}
+        silent: {type: boolean, description: "Whether its heartbeats are missing"}
+        tier: {type: string}
+        members: {type: array, items: {$ref: "#/components/schemas/CellMember"}}
+        graphs: {type: integer, description: "Its taken slots: with deleted and arriving graphs, without subgraphs"}
+        slots: {type: integer}
+        storedBytes: {type: integer}
+        freeBytes: {type: integer}
+        memoryBytes: {type: integer, description: "Of the graphs that are loaded for queries"}
+        heartbeatAt: {type: string, format: date-time}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
+        token: {type: string, description: "For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it."}
+    CellMember:
+      description: "A node of a cell."
+      type: object
+      required: [instance, url, zone, volumes]
+      properties:
+        instance: {type: string}
+        url: {type: string}
+        zone: {type: string}
+        volumes: {type: array, items: {type: string}}
+    Cells:
+      description: "All cells, by number."
+      type: object
+      required: [cells]
+      properties:
+        cells: {type: array, items: {$ref: "#/components/schemas/Cell"}}
     Change:
       description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id."
       type: object
@@ -2031,6 +2170,14 @@ components:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
         from: {type: string, description: "A view. Default: `main`."}
       additionalProperties: false
+    CreateCell:
+      description: "A request to add a cell."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        tier: {type: string, description: "Default: standard"}
+      additionalProperties: false
     CreateGraph:
       description: "A request to create a graph."
       type: object
@@ -2039,6 +2186,7 @@ components:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
         schema: {type: string, description: "The text of a .pg file. Without it the graph is open: it takes any labels and properties."}
         file: {type: string, description: "The file name in error messages. Default: the name with `.pg`."}
+        placement: {$ref: "#/components/schemas/Requirements"}
       additionalProperties: false
     CreateKey:
       description: "A request to create a key."
@@ -2059,6 +2207,13 @@ components:
         at: {type: string, description: "A view. Default: `main`."}
         message: {type: string, maxLength: 4096}
       additionalProperties: false
+    CreateTenant:
+      description: "A request to create a tenant."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+      additionalProperties: false
     CreateToken:
       description: "A request to create a token."
       type: object
@@ -2066,7 +2221,7 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 128, description: "The actor of commits and operations"}
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
-        graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none."}
+        graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none."}
         branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none."}
         queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
@@ -2279,12 +2434,14 @@ components:
         freshness: {$ref: "#/components/schemas/Freshness"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     GraphPage:
-      description: "A page of graphs. `next` is the position of the next page, empty on the last one."
+      description: "A page of graphs."
       type: object
       required: [graphs]
       properties:
         graphs: {type: array, items: {$ref: "#/components/schemas/Graph"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        offline: {type: array, items: {$ref: "#/components/schemas/OfflineGraph"}, description: "In the order by name: further graphs of this page"}
+        silentCells: {type: array, items: {type: string}, description: "In other orders: they did not answer, so their graphs are missing"}
     GraphPlan:
       description: "The graphs with the same plan. Without steps and refusals, they have the schema already."
       type: object
@@ -2397,7 +2554,7 @@ components:
       required: [id, state, address, zone, tier, epoch, volumes]
       properties:
         id: {type: string}
-        state: {type: string, enum: [joining, ready, cordoned, draining, retired, lost]}
+        state: {type: string, enum: [joining, ready, retired, lost]}
         address: {type: string}
         zone: {type: string}
         tier: {type: string}
@@ -2407,12 +2564,13 @@ components:
         volumes: {type: array, items: {type: string}}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     InstancePage:
-      description: "A page of instances. `next` is the position of the next page, empty on the last one."
+      description: "A page of instances."
       type: object
       required: [instances]
       properties:
         instances: {type: array, items: {$ref: "#/components/schemas/Instance"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their instances are missing"}
     JoinAnswer:
       description: "What a member gives to a new node."
       type: object
@@ -2611,6 +2769,14 @@ components:
         key: {type: array, items: {type: string}}
         properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
         description: {type: string}
+    OfflineGraph:
+      description: "A graph whose cell did not answer for it."
+      type: object
+      required: [id, name, cell]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        cell: {type: string}
     OpenReview:
       description: "A request to open a review."
       type: object
@@ -2659,12 +2825,13 @@ components:
         context: {type: object, additionalProperties: {type: string}}
         fix: {type: string, description: "What to do"}
     OperationPage:
-      description: "A page of operations. `next` is the position of the next page, empty on the last one."
+      description: "A page of operations."
       type: object
       required: [operations]
       properties:
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their operations are missing"}
     Passage:
       description: "The part of a property that matches best, or the beginning of an embedded text."
       type: object
@@ -2696,21 +2863,38 @@ components:
         previous: {type: string, description: "The commit that a rollback returns to"}
         reason: {type: string, description: "Why it was promoted although a check fails"}
     Placement:
-      description: "The volume and the instance of a graph's projection."
+      description: "The cell of a graph."
       type: object
-      required: [graph, name, owner, tenant, volume, subgraph, state, epoch]
+      required: [graph, name, owner, tenant, cell, tier, state, epoch, route]
       properties:
         graph: {type: string}
         name: {type: string}
-        owner: {type: string}
+        owner: {type: string, description: "Who created it"}
         tenant: {type: string}
-        volume: {type: string}
-        instance: {type: string}
+        cell: {type: string}
+        tier: {type: string}
         parent: {type: string}
-        subgraph: {type: boolean}
-        state: {type: string, enum: [reserved, creating, active, moving, deleting, deleted]}
-        epoch: {type: integer}
-        route: {type: string}
+        state: {type: string, enum: [reserved, active, moving]}
+        destination: {type: string, description: "The cell to which it is moving"}
+        epoch: {type: integer, description: "Grows with each attempt to move it"}
+        route: {type: array, items: {type: string}, description: "The URLs of the cell's nodes. Every other node forwards to them."}
+    PlacementCandidate:
+      description: "A cell that was considered."
+      type: object
+      required: [cell, graphs, freeBytes, load]
+      properties:
+        cell: {type: string}
+        graphs: {type: integer}
+        freeBytes: {type: integer}
+        load: {type: number, description: "Its graphs with the new one, divided by its slots and by the free part of its disk. The lowest wins."}
+        refusal: {type: string, description: "Absent if it can take the graph"}
+    PlacementExplanation:
+      description: "Where a new graph would go."
+      type: object
+      required: [candidates]
+      properties:
+        chosen: {type: string, description: "Absent if no cell can take it"}
+        candidates: {type: array, items: {$ref: "#/components/schemas/PlacementCandidate"}}
     PlanStep:
       description: "A step of the last plan; steps of subqueries are indented."
       type: object
@@ -2816,6 +3000,14 @@ components:
         everyMs: {type: integer, minimum: 1000}
         cron: {type: string, examples: ["0 3 * * *"], description: "Minute, hour, day, month and weekday, as in crontab"}
         zone: {type: string, description: "Of `cron`; default: UTC"}
+      additionalProperties: false
+    PutTier:
+      description: "All limits of a tier."
+      type: object
+      properties:
+        slots: {type: integer, minimum: 1, maximum: 1000000, description: "Default: 100,000"}
+        graphBytes: {type: integer}
+        queryBytes: {type: integer}
       additionalProperties: false
     PutWebhook:
       description: "A request to post events to a URL."
@@ -2957,6 +3149,15 @@ components:
         behind: {type: integer, description: "The committed log entries that it has not applied"}
         bytes: {type: integer, description: "The approximate size of the member's storage for all groups"}
         clockOffsetMillis: {type: integer, description: "How far the member's wall clock is ahead of the cluster's time"}
+    Requirements:
+      description: "Where a new graph may be placed. All that are given must hold."
+      type: object
+      properties:
+        tier: {type: string, description: "Default: standard, unless a cell or a parent decides"}
+        zone: {type: string, description: "Of a member of the cell"}
+        cell: {type: string}
+        parent: {type: string, description: "A graph. The new one stays in its cell, and moves with it."}
+      additionalProperties: false
     Resolution:
       description: "The resolution of one conflict."
       type: object
@@ -3076,6 +3277,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
+        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the revocation. They refuse the token after `registry-grace` at the latest."}
     Row:
       description: "One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`."
       type: object
@@ -3471,6 +3673,36 @@ components:
         dependsOn: {type: array, items: {type: string}, description: "Tasks, or ids of operations, that must succeed first"}
         maxWaitMs: {type: integer, minimum: 1, maximum: 604800000, default: 86400000, description: "How long it waits for these before it fails"}
       additionalProperties: false
+    Tenant:
+      description: "A namespace of graphs and tokens."
+      type: object
+      required: [name, graphs]
+      properties:
+        name: {type: string}
+        graphs: {type: integer}
+        token: {type: string, description: "The secret of a new administrator. Only the first response to the request contains it."}
+    TenantPage:
+      description: "A page of tenants. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [tenants]
+      properties:
+        tenants: {type: array, items: {$ref: "#/components/schemas/Tenant"}}
+        next: {type: string}
+    Tier:
+      description: "A class of cells, with the limits of the graphs in them."
+      type: object
+      required: [name, slots]
+      properties:
+        name: {type: string}
+        slots: {type: integer, description: "Graphs in one cell"}
+        graphBytes: {type: integer, description: "Of one graph on disk, with its history; absent for no limit"}
+        queryBytes: {type: integer, description: "The working memory of one token on one node; absent for the limit of the node"}
+    Tiers:
+      description: "All tiers, by name."
+      type: object
+      required: [tiers]
+      properties:
+        tiers: {type: array, items: {$ref: "#/components/schemas/Tier"}}
     Token:
       description: "An access token."
       type: object
@@ -3544,12 +3776,13 @@ components:
         epoch: {type: integer}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     VolumePage:
-      description: "A page of volumes. `next` is the position of the next page, empty on the last one."
+      description: "A page of volumes."
       type: object
       required: [volumes]
       properties:
         volumes: {type: array, items: {$ref: "#/components/schemas/Volume"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their volumes are missing"}
     Webhook:
       description: "A receiver of events."
       type: object

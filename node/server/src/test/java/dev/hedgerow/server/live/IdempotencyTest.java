@@ -175,7 +175,35 @@ class IdempotencyTest {
                 new Write(fed.path("/source"), null, "/v1/graphs/towns/source", null));
     }
 
+    private static void fleet(Map<String, Write> writes) {
+        put(writes, "POST /v1/cells", "/v1/cells", Map.of("name", "made"), Map.of("name", "other"));
+        for (String action : List.of("/cordon", "/uncordon")) {
+            writes.put(
+                    "POST /v1/cells/{cell}" + action,
+                    new Write("/v1/cells/control" + action, "", "/v1/cells/other" + action, ""));
+        }
+        writes.put(
+                "DELETE /v1/cells/{cell}",
+                new Write("/v1/cells/made", null, "/v1/cells/other", null));
+        put(
+                writes,
+                "PUT /v1/tiers/{tier}",
+                "/v1/tiers/small",
+                Map.of("slots", 1),
+                Map.of("slots", 2));
+        put(
+                writes,
+                "POST /v1/tenants",
+                "/v1/tenants",
+                Map.of("name", "made"),
+                Map.of("name", "other"));
+        writes.put(
+                "POST /v1/tenants/{tenant}/tokens",
+                new Write("/v1/tenants/made/tokens", "", "/v1/tenants/default/tokens", ""));
+    }
+
     private void tokens(Map<String, Write> writes) {
+        fleet(writes);
         put(
                 writes,
                 "POST /v1/tokens",
@@ -458,6 +486,10 @@ class IdempotencyTest {
         if (json.has("quietMs")) {
             // the first load of a source runs meanwhile
             json.remove(List.of("behind", "operation", "types", "history"));
+        }
+        if (json.has("heartbeatAt")) {
+            // a heartbeat of the cell can arrive meanwhile
+            json.remove(List.of("heartbeatAt", "storedBytes", "freeBytes", "memoryBytes"));
         }
         if (json.path("operation").isObject()) {
             json.set("operation", json.get("operation").get("id"));

@@ -483,7 +483,30 @@ class OpenapiLiveTest {
                     server.post("/v1/tables/DescribeTable", Map.of("TableName", "none")));
         }
 
+        private void fleet() {
+            recorded("explainPlacement", server.get("/v1/allocations/next?zone=mars"));
+            recorded(
+                    "putTier",
+                    server.ask(
+                            server.token(),
+                            "PUT",
+                            "/v1/tiers/small",
+                            Map.of("graphBytes", 1 << 20)));
+            recorded("listTiers", server.get("/v1/tiers"));
+            recorded(
+                    "createCell",
+                    server.post("/v1/cells", Map.of("name", "east", "tier", "small")));
+            recorded("listCells", server.get("/v1/cells"));
+            recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
+            recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));
+            recorded("removeCell", server.delete("/v1/cells/east"));
+            recorded("createTenant", server.post("/v1/tenants", Map.of("name", "acme")));
+            recorded("createTenantToken", server.post("/v1/tenants/acme/tokens", null));
+            recorded("listTenants", server.get("/v1/tenants"));
+        }
+
         private void node() {
+            fleet();
             String folder = server.data().resolveSibling("copy").toString();
             recorded("backup", server.post("/v1/backup", Map.of("folder", folder)));
             recorded("backup", server.post("/v1/backup", Map.of("folder", "here")));

@@ -78,6 +78,7 @@ final class Requests {
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
         automation(bodies);
+        fleet(bodies);
         bodies.put(graph + "/compact", "");
         bodies.put(graph + "/export", Map.of("to", "not/absolute"));
         bodies.put(graph + "/erase", Map.of("type", "Town", "key", List.of("none")));
@@ -124,5 +125,14 @@ final class Requests {
 
     static Map<String, Object> task(String action, String graph) {
         return Map.of("tasks", List.of(Map.of("action", action, "graph", graph)));
+    }
+
+    private static void fleet(Map<String, Object> bodies) {
+        bodies.put("POST /v1/cells", Map.of("name", "made"));
+        bodies.put("POST /v1/cells/{cell}/cordon", "");
+        bodies.put("POST /v1/cells/{cell}/uncordon", "");
+        bodies.put("PUT /v1/tiers/{tier}", Map.of());
+        bodies.put("POST /v1/tenants", Map.of("name", "made"));
+        bodies.put("POST /v1/tenants/{tenant}/tokens", "");
     }
 }

@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.store.Reader;
@@ -75,6 +76,35 @@ public final class Authorizer {
         }
     }
 
+    /** {@link #checkTenant} for what all tenants share: nodes, cells, backups and tables. */
+    public void checkOperator(Principal principal, AccessLevel needed, String what) {
+        checkTenant(principal, needed, what);
+        if (!principal.tenant().equals(AccessTokens.TENANT)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may not %s: that is for the tenant '%s', which operates the fleet"
+                            .formatted(principal.actor(), what, AccessTokens.TENANT),
+                    Map.of("actor", principal.actor(), "needs", "a token of the operator"));
+        }
+    }
+
+    /**
+     * Whether the caller's scope has a graph, by its id or by the last name that it had in this
+     * cell.
+     */
+    public boolean includes(Principal principal, GraphId id) {
+        Principal.Scope scope = principal.scope();
+        try {
+            return scope.includes(
+                    id, scope.patterns().isEmpty() ? "" : graphs.lastEntry(id).name());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /**
      * A graph by name or id.
      *
@@ -85,11 +115,11 @@ public final class Authorizer {
         check(principal, needed, what);
         if (!GraphId.matches(nameOrId)) {
             return graphs.find(principal.tenant(), nameOrId)
-                    .filter(graph -> principal.scope().includes(graph.id()))
+                    .filter(graph -> principal.scope().includes(graph.id(), nameOrId))
                     .orElseThrow(() -> missing(principal, nameOrId));
         }
         var id = new GraphId(nameOrId);
-        if (!principal.scope().includes(id)) {
+        if (!includes(principal, id)) {
             throw missing(principal, nameOrId);
         }
         Graph graph = graphs.open(id);
@@ -109,7 +139,8 @@ public final class Authorizer {
                         : graphs.find(reader, principal.tenant(), nameOrId)
                                 .orElseThrow(() -> missing(principal, nameOrId));
         CatalogEntry entry = graphs.entry(reader, id);
-        if (!principal.scope().includes(id) || !entry.tenant().equals(principal.tenant())) {
+        if (!principal.scope().includes(id, entry.name())
+                || !entry.tenant().equals(principal.tenant())) {
             throw missing(principal, nameOrId);
         }
         return entry;
@@ -181,6 +212,7 @@ public final class Authorizer {
     public Graph commit(Principal principal, String what, String nameOrId, String branch) {
         Graph graph = change(principal, what, nameOrId, branch);
         checkStorage(principal);
+        sizes.checkTier(graph.entry());
         return graph;
     }
 
@@ -244,10 +276,10 @@ public final class Authorizer {
         return graphs.find(id).map(CatalogEntry::name);
     }
 
-    private HedgerowException missing(Principal principal, String nameOrId) {
+    public HedgerowException missing(Principal principal, String nameOrId) {
         List<String> names =
                 graphs.list(principal.tenant(), Optional.empty(), NAMES_LOOKED_AT).stream()
-                        .filter(entry -> principal.scope().includes(entry.id()))
+                        .filter(entry -> principal.scope().includes(entry.id(), entry.name()))
                         .map(CatalogEntry::name)
                         .toList();
         String meant =

@@ -129,7 +129,7 @@ class ReplicationTest {
                                 .run(node(other), "cluster", "remove", removed)
                                 .code())
                 .isZero();
-        assertReplacementSucceeds(last);
+        assertOneIsRetired(last);
         // its graphs belong to the others now, so each of them can be deleted
         for (int i = 0; i < 3; i++) {
             Operation deleted = client(other).graphs().delete("towns" + i);
@@ -170,15 +170,11 @@ class ReplicationTest {
         assertThat(count(client(2).graph("towns1"))).isEqualTo(2);
     }
 
-    private void assertReplacementSucceeds(int node) {
-        var operations = client(node).operations();
-        Operation newest =
-                operations
-                        .list(Optional.empty(), Optional.empty(), Optional.of(1), Optional.empty())
-                        .operations()
-                        .getFirst();
-        assertThat(newest.kind()).isEqualTo("replace-instance");
-        assertThat(operations.watch(newest.id(), _ -> {}).succeeded()).isTrue();
+    private void assertOneIsRetired(int node) {
+        assertThat(client(node).fleet().instances())
+                .filteredOn(each -> each.state().equals("retired"))
+                .isNotEmpty()
+                .allMatch(each -> each.volumes().isEmpty());
     }
 
     private void assertPageShowsWhatCommandsPrint() throws IOException {

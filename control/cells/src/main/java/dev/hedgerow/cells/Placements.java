@@ -1,0 +1,408 @@
+package dev.hedgerow.cells;
+
+import dev.hedgerow.cells.Placement.State;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The names, quotas and cells of all graphs, in transactions of the control cell. A registry that
+ * cannot be read is an error, never "not found".
+ */
+public final class Placements {
+    static final int NAMED_MAX = 10;
+    private final CellRegistry cells;
+    private final Allocator allocator;
+    private final Limits limits;
+    private final Clock clock;
+
+    /** The most graphs of a tenant, of those that one actor has created, and below one parent. */
+    public record Limits(int tenant, int actor, int subgraphs) {}
+
+    /**
+     * @param clock the time of the store
+     */
+    public Placements(Limits limits, Clock clock) {
+        this.cells = new CellRegistry(clock);
+        this.allocator = new Allocator(cells);
+        this.limits = limits;
+        this.clock = clock;
+    }
+
+    /** Also a tombstone. */
+    public Optional<Placement> find(Reader reader, GraphId graph) {
+        return PlacementRows.find(reader, graph);
+    }
+
+    /** The tenant's graph with this id in any state, or the one that has or claims this name. */
+    public Optional<Placement> find(Reader reader, String tenant, String nameOrId) {
+        return GraphId.matches(nameOrId)
+                ? find(reader, new GraphId(nameOrId)).filter(row -> row.tenant().equals(tenant))
+                : reader.get(PlacementRows.name(tenant, nameOrId))
+                        .map(entry -> PlacementRows.of(reader, entry));
+    }
+
+    /** Fails with PLACEMENT_NOT_FOUND. */
+    public Placement require(Reader reader, GraphId graph) {
+        return find(reader, graph)
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.PLACEMENT_NOT_FOUND,
+                                "The registry does not know the graph %s; run 'hedgerow fleet reconcile'"
+                                        .formatted(graph)));
+    }
+
+    /** All placements after an id, with the tombstones. */
+    public Stream<Placement> all(Reader reader, Optional<GraphId> after) {
+        KeyRange all = Rows.below("placement");
+        return Rows.stream(reader, after.map(PlacementRows::key).map(all::after).orElse(all))
+                .map(PlacementRows::decode);
+    }
+
+    /** The graphs that a cell stores or receives, by id. */
+    public Stream<Placement> in(Reader reader, int cell) {
+        return PlacementRows.indexed(reader, Rows.below("cell-graph", cell));
+    }
+
+    /** The tenant's graphs after a name, by name. */
+    Stream<Placement> named(Reader reader, String tenant, String after) {
+        return Rows.stream(
+                        reader, Rows.below("name", tenant).after(PlacementRows.name(tenant, after)))
+                .flatMap(entry ->
+                        Stream.of(PlacementRows.of(reader, entry))
+                                .filter(row ->
+                                        row.state().isLive()
+                                                && row.name()
+                                                        .equals(entry.key().tuple().string(2))));
+    }
+
+    /** The number of a tenant's graphs. */
+    public long count(Reader reader, String tenant) {
+        return Rows.counter(reader, Rows.SPACE.key("graphs", tenant));
+    }
+
+    /** A graph, followed by its subgraphs. */
+    public List<Placement> family(Reader reader, GraphId root) {
+        return Stream.concat(
+                        Stream.of(require(reader, root)),
+                        PlacementRows.indexed(reader, Rows.below("subgraph", root.value())))
+                .toList();
+    }
+
+    /** Where a new graph would go now, and why. Changes nothing. */
+    public Explanation explain(Reader reader, String tenant, String name, Requirements wanted) {
+        return wanted.parent().isEmpty()
+                ? allocator.explain(reader, name, wanted)
+                : allocator.only(
+                        reader,
+                        cells.require(reader, parent(reader, tenant, wanted.parent().get()).cell()),
+                        wanted);
+    }
+
+    private Placement parent(Reader reader, String tenant, String name) {
+        Placement parent =
+                find(reader, tenant, name)
+                        .filter(row -> row.state().isLive())
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.GRAPH_NOT_FOUND,
+                                        "There is no graph '%s' to be the parent".formatted(name)));
+        if (parent.parent().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The graph '%s' is a subgraph, so it cannot be a parent".formatted(name));
+        }
+        requireAtRest(parent);
+        if (family(reader, parent.graph()).size() > limits.subgraphs()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The graph '%s' has %d subgraphs, which is the limit: delete one first"
+                            .formatted(name, limits.subgraphs()));
+        }
+        return parent;
+    }
+
+    /**
+     * Reserves what a change needs, until {@link #settle}. A request with the nonce of the open
+     * claim returns it again.
+     *
+     * @param cell whose catalog changes
+     * @throws HedgerowException ALREADY_EXISTS, LIMIT_EXCEEDED, NO_CAPACITY; TRANSACTION_CONFLICT
+     *     during another claim; LOCKED during a move; WRONG_STATE for a purged graph, or the
+     *     deletion of a parent
+     */
+    public Placement prepare(Transaction tx, int cell, Intent intent, long nonce) {
+        Optional<Placement> before = find(tx, intent.graph());
+        if (before.flatMap(Placement::claim).filter(claim -> claim.nonce() == nonce).isPresent()) {
+            return before.get();
+        }
+        if (intent.state().isLive()) {
+            requireFree(tx, intent);
+        }
+        Placement row =
+                before.isEmpty() && intent.creation().isPresent()
+                        ? reserve(tx, cell, intent, intent.creation().get())
+                        : changeable(tx, cell, intent);
+        return PlacementRows.put(
+                tx,
+                row.with(
+                        row.state(),
+                        row.name(),
+                        Optional.of(new Placement.Claim(nonce, intent.state(), intent.name())),
+                        clock.millis()));
+    }
+
+    private void requireFree(Reader reader, Intent intent) {
+        Optional<Placement> holder =
+                reader.get(PlacementRows.name(intent.tenant(), intent.name()))
+                        .map(entry -> PlacementRows.of(reader, entry))
+                        .filter(other -> !other.graph().equals(intent.graph()));
+        if (holder.isPresent()) {
+            requireSettled(holder.get());
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "The tenant %s has a graph '%s' already: choose another name"
+                            .formatted(intent.tenant(), intent.name()));
+        }
+    }
+
+    private Placement reserve(Transaction tx, int number, Intent intent, Requirements wanted) {
+        takeQuota(tx, intent);
+        Optional<Placement> parent = wanted.parent().map(name -> parent(tx, intent.tenant(), name));
+        parent.ifPresent(row -> requireIn(row, number));
+        Cell cell =
+                allocator
+                        .only(tx.snapshot(), cells.require(tx, number), wanted)
+                        .require(intent.name());
+        if (parent.isEmpty()) {
+            limitSlots(tx, cell);
+        }
+        return new Placement(
+                intent.graph(),
+                intent.tenant(),
+                intent.actor(),
+                intent.name(),
+                parent.map(Placement::graph),
+                number,
+                State.RESERVED,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                0);
+    }
+
+    private void limitSlots(Transaction tx, Cell cell) {
+        tx.add(PlacementRows.slots(cell.number()), 0, cells.tier(tx, cell.tier()).slots());
+    }
+
+    private Placement changeable(Transaction tx, int cell, Intent intent) {
+        Placement row = require(tx, intent.graph());
+        if (intent.creation().isPresent() || row.state() == State.PURGED) {
+            throw HedgerowException.of(
+                    row.state().isLive() ? Failure.ALREADY_EXISTS : Failure.WRONG_STATE,
+                    "The graph %s is %s, and an id is never used again"
+                            .formatted(row.graph(), Rows.word(row.state())));
+        }
+        requireAtRest(row);
+        requireIn(row, cell);
+        if (!intent.state().isLive()) {
+            List<String> subgraphs =
+                    family(tx, row.graph()).stream()
+                            .skip(1)
+                            .limit(NAMED_MAX)
+                            .map(Placement::name)
+                            .toList();
+            if (!subgraphs.isEmpty()) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "The graph '%s' has subgraphs; delete them first: %s"
+                                .formatted(row.name(), String.join(", ", subgraphs)));
+            }
+        } else if (row.state() == State.DELETED) {
+            takeQuota(tx, intent);
+            // a deleted subgraph does not follow its parent
+            return row.parent().filter(parent -> adopts(family(tx, parent), cell)).isPresent()
+                    ? row
+                    : row.withoutParent();
+        }
+        return row;
+    }
+
+    private boolean adopts(List<Placement> family, int cell) {
+        Placement parent = family.getFirst();
+        requireSettled(parent);
+        return parent.state() == State.ACTIVE
+                && parent.cell() == cell
+                && family.size() <= limits.subgraphs();
+    }
+
+    private static void requireIn(Placement row, int cell) {
+        if (row.cell() != cell) {
+            throw HedgerowException.of(
+                    Failure.MOVED,
+                    "The graph '%s' is in another cell now; try again".formatted(row.name()));
+        }
+    }
+
+    private static void requireSettled(Placement row) {
+        if (row.claim().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "The graph '%s' is being created, renamed or deleted; try again"
+                            .formatted(row.name()));
+        }
+    }
+
+    private static void requireAtRest(Placement row) {
+        requireSettled(row);
+        if (row.state() == State.MOVING) {
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "The graph '%s' is %s; try again when it is active"
+                            .formatted(row.name(), Rows.word(row.state())));
+        }
+    }
+
+    /** Fails like {@link #prepare} if name or quota would refuse a new graph now. */
+    void precheck(Reader reader, int cell, Intent intent) {
+        requireFree(reader, intent);
+        checkQuota(reader, intent);
+        var _ =
+                allocator
+                        .only(reader, cells.require(reader, cell), Requirements.NONE)
+                        .require(intent.name());
+    }
+
+    private void checkQuota(Reader reader, Intent intent) {
+        long all = count(reader, intent.tenant());
+        if (all >= limits.tenant()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The tenant %s has %d graphs, which is its limit (tenant-graphs): delete some first"
+                            .formatted(intent.tenant(), all));
+        }
+        long own = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant(), intent.actor()));
+        if (own >= limits.actor()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "%s has created %d graphs, which is the limit (token-graphs): delete some first"
+                            .formatted(intent.actor(), own));
+        }
+    }
+
+    /** The commit checks the limits again, so concurrent requests cannot exceed them. */
+    private void takeQuota(Transaction tx, Intent intent) {
+        checkQuota(tx.snapshot(), intent);
+        tx.add(Rows.SPACE.key("graphs", intent.tenant()), 0, limits.tenant());
+        tx.add(Rows.SPACE.key("graphs", intent.tenant(), intent.actor()), 0, limits.actor());
+    }
+
+    /**
+     * Ends the claim of a prepared row with its cell's decision. Does nothing if the claim has
+     * ended.
+     */
+    public Placement settle(Transaction tx, Placement prepared, boolean isCommitted) {
+        Placement row = require(tx, prepared.graph());
+        if (row.changed() != prepared.changed()) {
+            return row;
+        }
+        Placement.Claim claim = row.claim().orElseThrow();
+        if (!isCommitted) {
+            return PlacementRows.put(
+                    tx,
+                    row.with(
+                            row.state() == State.RESERVED ? State.PURGED : row.state(),
+                            row.name(),
+                            Optional.empty(),
+                            clock.millis()));
+        }
+        if (CellRegistry.isDistributed(tx.snapshot())
+                && (!claim.state().isLive() || !claim.name().equals(row.name()))) {
+            tx.put(Rows.SPACE.key("former", row.tenant(), row.name()), Tuple.of(row.cell()));
+        }
+        return PlacementRows.put(
+                tx, row.with(claim.state(), claim.name(), Optional.empty(), clock.millis()));
+    }
+
+    /**
+     * Marks a graph and its subgraphs as moving, under a new epoch, and takes a slot of the
+     * destination.
+     *
+     * @param bytes the disk space that they need
+     * @return the {@link #family}
+     * @throws HedgerowException like {@link #checkMove}
+     */
+    public List<Placement> beginMove(Transaction tx, GraphId root, int destination, long bytes) {
+        checkMove(tx.snapshot(), root, destination, bytes);
+        limitSlots(tx, cells.require(tx, destination));
+        List<Placement> family = family(tx, root);
+        long epoch = family.stream().mapToLong(Placement::epoch).max().orElseThrow() + 1;
+        return family.stream()
+                .map(row ->
+                        PlacementRows.put(
+                                tx,
+                                row.at(
+                                        row.cell(),
+                                        State.MOVING,
+                                        epoch,
+                                        Optional.of(destination),
+                                        clock.millis())))
+                .toList();
+    }
+
+    /**
+     * @throws HedgerowException NO_CAPACITY; WRONG_STATE for a subgraph, or a graph that is not
+     *     active or is there already; TRANSACTION_CONFLICT during a claim
+     */
+    public void checkMove(Reader reader, GraphId root, int destination, long bytes) {
+        List<Placement> family = family(reader, root);
+        Placement first = family.getFirst();
+        family.forEach(Placements::requireSettled);
+        if (first.parent().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The graph '%s' stays with its parent: move '%s'"
+                            .formatted(first.name(), require(reader, first.parent().get()).name()));
+        }
+        if (first.state() != State.ACTIVE || destination == first.cell()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The graph '%s' is already %s in the cell %s"
+                            .formatted(
+                                    first.name(),
+                                    Rows.word(first.state()),
+                                    cells.require(reader, first.cell()).name()));
+        }
+        CellStatus status = cells.status(reader, cells.require(reader, destination));
+        var _ =
+                new Explanation(List.of(Explanation.Candidate.of(status, status.refusal(bytes))))
+                        .require(first.name());
+    }
+
+    /**
+     * Publishes the outcome of {@link #beginMove}.
+     *
+     * @return false if that move has ended, or another has begun
+     */
+    public boolean endMove(Transaction tx, GraphId root, long epoch, boolean hasArrived) {
+        List<Placement> family = family(tx, root);
+        Placement first = family.getFirst();
+        if (first.epoch() != epoch || first.state() != State.MOVING) {
+            return false;
+        }
+
+        int cell = first.destination().filter(_ -> hasArrived).orElse(first.cell());
+        family.forEach(row ->
+                PlacementRows.put(
+                        tx, row.at(cell, State.ACTIVE, epoch, Optional.empty(), clock.millis())));
+        return true;
+    }
+}

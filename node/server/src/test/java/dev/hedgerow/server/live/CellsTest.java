@@ -1,0 +1,345 @@
+package dev.hedgerow.server.live;
+
+import static dev.hedgerow.server.live.LiveFleet.query;
+import static dev.hedgerow.server.live.LiveFleet.towns;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.bolt.BoltLimits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.neo4j.driver.AuthTokens;
+import org.neo4j.driver.GraphDatabase;
+import org.neo4j.driver.SessionConfig;
+import tools.jackson.databind.JsonNode;
+
+/** Three cells behave as one server. */
+@Timeout(300)
+class CellsTest {
+    @TempDir Path folder;
+    private LiveFleet fleet;
+    private LiveServer control;
+    private LiveServer west;
+
+    @BeforeEach
+    void start() throws IOException {
+        fleet = new LiveFleet(folder, "east", "west");
+        control = fleet.control();
+        west = fleet.cell("west");
+    }
+
+    @AfterEach
+    void stop() {
+        fleet.close();
+    }
+
+    @Test
+    void graphsSpreadEvenlyAndEveryNodeAnswersForEach() {
+        List<String> names = IntStream.range(0, 9).mapToObj(i -> "g" + i).toList();
+        List<String> ids = names.stream().map(west::towns).toList();
+
+        assertThat(control.get("/v1/cells").json().findValuesAsString("graphs"))
+                .containsExactly("3", "3", "3");
+        for (LiveServer node : fleet.all()) {
+            assertThat(Stream.concat(names.stream(), ids.stream()))
+                    .allMatch(graph -> towns(node, graph).equals("A B"));
+            assertThat(pages(node, "/v1/graphs?limit=2", "graphs", "name")).isEqualTo(names);
+            assertThat(pages(node, "/v1/graphs?limit=2&sort=size", "graphs", "name"))
+                    .isEqualTo(names);
+            assertThat(pages(node, "/v1/instances?limit=1", "instances", "zone"))
+                    .containsExactlyInAnyOrder("local", "east", "west");
+            assertThat(node.post("/v1/graphs", Map.of("name", "g0")).code())
+                    .isEqualTo("already_exists");
+            assertThat(towns(node, "none")).isEqualTo("graph_not_found");
+        }
+        List<String> warmed =
+                names.stream()
+                        .map(graph -> west.post("/v1/graphs/" + graph + "/warm", null).text("id"))
+                        .toList();
+        warmed.forEach(west::ended);
+        assertThat(pages(west, "/v1/operations?limit=2", "operations", "id"))
+                .containsExactlyInAnyOrderElementsOf(warmed)
+                .isSortedAccordingTo(Comparator.reverseOrder());
+    }
+
+    private static List<String> pages(LiveServer node, String path, String field, String key) {
+        var all = new ArrayList<String>();
+        String after = "";
+        do {
+            JsonNode page = node.get(path + "&after=" + after).json();
+            assertThat(page.has(field)).as("%s", page).isTrue();
+            page.get(field).forEach(each -> all.add(each.get(key).asString()));
+            after = page.path("next").asString("");
+        } while (!after.isEmpty());
+        return all;
+    }
+
+    @Test
+    void mcpBoltAndStreamsReachAnotherCell() {
+        fleet.create("shop", "east");
+        String rows =
+                IntStream.range(0, 20_000)
+                        .mapToObj("{\"type\": \"Town\", \"data\": {\"code\": \"%d\"}}\n"::formatted)
+                        .collect(Collectors.joining());
+        assertThat(
+                        west.post(
+                                        "/v1/graphs/shop/load",
+                                        rows,
+                                        "Content-Type",
+                                        "application/x-ndjson")
+                                .status())
+                .isEqualTo(200);
+        assertThat(west.get("/v1/graphs/shop/export").body().lines().count()).isEqualTo(20_001);
+
+        control.openBolt(BoltLimits.DEFAULT);
+        fleet.cell("east").openBolt(BoltLimits.DEFAULT);
+        try (var driver =
+                        GraphDatabase.driver(
+                                "neo4j://127.0.0.1:" + west.openBolt(BoltLimits.DEFAULT),
+                                AuthTokens.bearer(west.token()));
+                var session = driver.session(SessionConfig.forDatabase("shop"))) {
+            session.executeWriteWithoutResult(tx -> tx.run("CREATE (:Town {code: 'bolt'})"));
+            assertThat(session.run("MATCH (t:Town) RETURN t").list()).hasSize(20_002);
+            session.run("CREATE DATABASE second").consume();
+        }
+        assertThat(fleet.cellOf("second")).isNotEqualTo("east");
+        assertThat(overMcp("MATCH (t:Town) RETURN count(t)")).contains("[[20002]]");
+        assertThat(overMcp("MATCH (t:Twon) RETURN t")).contains("cypher_invalid");
+    }
+
+    private String overMcp(String cypher) {
+        var call = Map.of("name", "query", "arguments", Map.of("graph", "shop", "cypher", cypher));
+        return west.post(
+                        "/mcp",
+                        Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/call", "params", call))
+                .body();
+    }
+
+    @Test
+    void cachedRouteDoesNotReachARenamedGraph() {
+        fleet.create("old", "east");
+        fleet.create("next", "control");
+        assertThat(towns(west, "old")).isEqualTo("old");
+
+        assertThat(control.post("/v1/graphs/old/rename", Map.of("name", "next")).code())
+                .isEqualTo("already_exists");
+        control.post("/v1/graphs/old/rename", Map.of("name", "retired"));
+        control.post("/v1/graphs/next/rename", Map.of("name", "old"));
+
+        assertThat(towns(west, "old")).isEqualTo("next");
+        assertThat(towns(west, "retired")).isEqualTo("old");
+    }
+
+    @Test
+    void deletedGraphsOfOneNameInTwoCellsAreToldApart() {
+        String first = fleet.create("shop", "east");
+        west.ended(west.delete("/v1/graphs/shop").text("id"));
+        fleet.create("shop", "west");
+        assertThat(west.post("/v1/graphs/shop/undelete", Map.of()).code())
+                .isEqualTo("already_exists");
+        west.delete("/v1/graphs/shop");
+
+        assertThat(pages(control, "/v1/deleted-graphs?limit=1", "graphs", "name"))
+                .containsExactly("shop", "shop");
+        assertThat(west.delete("/v1/graphs/shop?purge=true").body()).contains("Several", first);
+        assertThat(
+                        west.post("/v1/graphs/" + first + "/undelete", Map.of("name", "back"))
+                                .text("id"))
+                .isEqualTo(first);
+        assertThat(control.delete("/v1/cells/west").body()).contains("shop (deleted)");
+        control.ended(control.delete("/v1/graphs/shop?purge=true").text("id"));
+        assertThat(towns(west, "back")).isEqualTo("shop");
+
+        assertThat(control.delete("/v1/cells/west").text("state")).isEqualTo("removed");
+        assertThat(towns(west, "back")).isEqualTo("unauthenticated");
+    }
+
+    @Test
+    void F11_cachedRoutesAndTokensWorkWhileTheControlCellIsDown() throws IOException {
+        fleet.create("shop", "east");
+        fleet.create("unseen", "east");
+        String unused = control.post("/v1/tokens", Map.of("name", "unused")).text("token");
+        assertThat(towns(west, "shop")).isEqualTo("shop");
+
+        fleet.stop("control");
+
+        assertThat(query(west, "shop", "CREATE (:Town {code: 'more'})").status()).isEqualTo(200);
+        assertThat(towns(west, "shop")).isEqualTo("more shop");
+        assertThat(towns(west, "unseen")).isEqualTo("unavailable");
+        assertThat(west.ask(unused, "GET", "/v1/graphs/shop", null).code())
+                .isEqualTo("unavailable");
+        assertThat(west.post("/v1/graphs/shop/rename", Map.of("name", "new")).code())
+                .isEqualTo("unavailable");
+        fleet.start("control");
+        assertThat(towns(west, "unseen")).isEqualTo("unseen");
+    }
+
+    @Test
+    void silentCellIsNamedAndItsNewAddressIsFound() throws IOException {
+        fleet.create("shop", "east");
+        fleet.create("other", "west");
+        assertThat(towns(west, "shop")).isEqualTo("shop");
+        fleet.stop("east");
+
+        assertThat(west.get("/v1/graphs/shop").body()).contains("The cell east does not answer");
+        JsonNode list = west.get("/v1/graphs").json();
+        assertThat(list.at("/graphs/0/name").asString()).isEqualTo("other");
+        assertThat(list.at("/offline/0/cell").asString()).isEqualTo("east");
+        assertThat(west.get("/v1/operations").json().get("silentCells")).hasToString("[\"east\"]");
+        assertThat(west.get("/v1/operations?state=in-flight").code()).isEqualTo("unavailable");
+        assertThat(west.get("/v1/operations?state=in-flight&graph=other").status()).isEqualTo(200);
+        fleet.start("east");
+        assertThat(towns(west, "shop")).isEqualTo("shop");
+    }
+
+    @Test
+    void revocationReachesEveryNodeBeforeItReturns() {
+        fleet.create("shop", "west");
+        var token = west.post("/v1/tokens", Map.of("name", "app", "graphs", List.of("shop")));
+        assertThat(west.ask(token.text("token"), "GET", "/v1/graphs/shop", null).status())
+                .isEqualTo(200);
+        fleet.stop("east");
+
+        assertThat(west.delete("/v1/tokens/" + token.text("id")).json().get("unconfirmed"))
+                .singleElement()
+                .asString()
+                .contains("of east");
+        assertThat(west.ask(token.text("token"), "GET", "/v1/graphs/shop", null).status())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void patternOfATokenCoversLaterGraphsInAllCells() {
+        String token =
+                west.post(
+                                "/v1/tokens",
+                                Map.of(
+                                        "name",
+                                        "app",
+                                        "right",
+                                        "administer",
+                                        "graphs",
+                                        List.of("cust/*")))
+                        .text("token");
+        String one = fleet.create("cust/one", "east");
+        fleet.create("cust/two", "control");
+        String secret = fleet.create("customs", "east");
+        String warm = west.post("/v1/graphs/customs/warm", null).text("id");
+
+        assertThat(west.ask(token, "GET", "/v1/graphs", null).json().findValuesAsString("name"))
+                .containsExactly("cust/one", "cust/two");
+        for (String path :
+                List.of(
+                        "graphs/customs",
+                        "graphs/" + secret,
+                        "placements/customs",
+                        "operations/" + warm,
+                        "operations?graph=customs")) {
+            assertThat(west.ask(token, "GET", "/v1/" + path, null).status())
+                    .as(path)
+                    .isEqualTo(404);
+        }
+        assertThat(west.ask(token, "DELETE", "/v1/graphs/" + one, null).status()).isEqualTo(202);
+    }
+
+    @Test
+    void tenantHasItsOwnNamesAndCannotOperateTheFleet() {
+        String own = fleet.create("shop", "east");
+        String acme = west.post("/v1/tenants", Map.of("name", "acme")).text("token");
+
+        assertThat(west.ask(acme, "GET", "/v1/graphs/" + own, null).status()).isEqualTo(404);
+        assertThat(west.ask(acme, "POST", "/v1/graphs", Map.of("name", "shop")).text("tenant"))
+                .isEqualTo("acme");
+        assertThat(west.ask(acme, "GET", "/v1/graphs", null).body())
+                .contains("shop")
+                .doesNotContain(own);
+        assertThat(west.routes())
+                .filteredOn(route ->
+                        route.path()
+                                .matches(
+                                        "/v1/(allocations|cells|fleet|tenants|tiers/|cluster(?!/join)|ranges|backup|keys|tables|instances|volumes).*"))
+                .hasSizeGreaterThan(20)
+                .allSatisfy(route -> {
+                    String name = route.method() + " " + route.path();
+                    var answer =
+                            west.ask(
+                                    acme,
+                                    route.method(),
+                                    route.path()
+                                            .replace("{action}", "ListTables")
+                                            .replaceAll("\\{\\w+}", "east"),
+                                    Requests.BODIES.get(name));
+                    assertThat(answer.status()).as("%s: %s", name, answer).isEqualTo(403);
+                });
+        assertThat(
+                        west.ask(
+                                        acme,
+                                        "POST",
+                                        "/v1/sources/plan",
+                                        Map.of("address", "dynamodb://orders"))
+                                .status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void F13_tierZoneAndParentDecideAsExplained() throws IOException {
+        control.ask(
+                control.token(),
+                "PUT",
+                "/v1/tiers/small",
+                Map.of("slots", 1, "graphBytes", 20_000, "queryBytes", 2 << 20));
+        fleet.add("tiny", "small");
+
+        var explained = west.get("/v1/allocations/zoned?zone=east");
+        assertThat(explained.body()).contains("its tier is small", "no node in the zone east");
+        fleet.create("zoned", Map.of("zone", "east"));
+        assertThat(fleet.cellOf("zoned")).isEqualTo(explained.text("chosen")).isEqualTo("east");
+        fleet.create("little", Map.of("tier", "small"));
+        assertThat(fleet.create("second", Map.of("tier", "small")).body())
+                .contains("no_capacity", "all its 1 slots are taken");
+        fleet.create("part", Map.of("parent", "little"));
+        assertThat(fleet.cellOf("part")).isEqualTo("tiny");
+        assertThat(west.delete("/v1/graphs/little").body()).contains("has subgraphs", "part");
+
+        String hungry = "UNWIND range(1, 200000) AS i RETURN size(collect(toString(i)))";
+        assertThat(query(west, "zoned", hungry).status()).isEqualTo(200);
+        assertThat(query(west, "little", hungry).code()).isEqualTo("limit_exceeded");
+        query(
+                west,
+                "little",
+                "UNWIND range(1, 600) AS i CREATE (:Town {code: randomUUID() + randomUUID()})");
+        west.ended(west.post("/v1/graphs/little/compact", null).text("id"));
+        assertThat(query(west, "little", "CREATE (:Town {code: 'one more'})").body())
+                .contains("its tier 'small' allows");
+    }
+
+    @Test
+    void callsBetweenCellsNeedATicket() {
+        assertThat(control.post("/cells/registry.list", "{}").status()).isEqualTo(401);
+        assertThat(control.post("/cells/registry.list", "{}", "Hedgerow-Ticket", "1.00").status())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void clusterWithTlsIsACell() throws IOException {
+        Path home = folder.resolve("secure");
+        try (var secure =
+                LiveServer.inCluster(home, true, control.invited(home, Map.of("name", "secure")))) {
+            fleet.create("shop", "secure");
+
+            assertThat(west.get("/v1/placements/shop").body()).contains(secure.url("").toString());
+            assertThat(towns(west, "shop")).isEqualTo("shop");
+        }
+    }
+}
