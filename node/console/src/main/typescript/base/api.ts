@@ -237,6 +237,8 @@ export interface Cluster {
     members: Member[];
     /** How long old versions of tables, operations and tokens are kept */
     retentionDays: number;
+    /** Of the data and messages that the members write */
+    format: number;
 }
 
 /** A column's name and its Cypher type; `ANY` when its values have several. */
@@ -937,6 +939,13 @@ export interface MemberChecksum {
     rows: number;
     /** CRC-32C of all rows, in hexadecimal digits */
     crc: string;
+}
+
+/** The certificate of a member. */
+export interface MemberKey {
+    node: string;
+    /** How often its key was replaced */
+    generation: number;
 }
 
 /** A request to merge a branch into another one. */

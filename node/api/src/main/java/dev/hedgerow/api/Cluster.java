@@ -10,8 +10,16 @@ import java.util.Optional;
  * A cluster with its members.
  *
  * @param retentionDays how long old versions of tables, operations and tokens are kept
+ * @param format of the data and messages that the members write
  */
-public record Cluster(String id, List<Member> members, int retentionDays) {
+public record Cluster(String id, List<Member> members, int retentionDays, int format) {
+    /**
+     * The certificate of a member.
+     *
+     * @param generation how often its key was replaced
+     */
+    public record MemberKey(String node, long generation) {}
+
     /**
      * A member.
      *

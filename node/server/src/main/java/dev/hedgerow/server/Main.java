@@ -26,6 +26,7 @@ import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
+import dev.hedgerow.server.node.PeerDiscovery;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
@@ -40,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -342,10 +344,12 @@ public final class Main {
     }
 
     private HttpServer.Settings settings(NodeFiles files, Optional<NodeTls> tls) {
+        var hosts = new HashSet<>(HttpServer.loopbackHosts());
+        configuration.cluster().peers().ifPresent(peers -> hosts.add(peers.self().getHost()));
         return new HttpServer.Settings(
                 new InetSocketAddress(configuration.bind(), configuration.port()),
                 files.uploads(),
-                configuration.isLoopback() ? HttpServer.loopbackHosts() : Set.of(),
+                configuration.isLoopback() ? hosts : Set.of(),
                 LIMITS,
                 tls.map(Function.identity()));
     }
@@ -382,6 +386,9 @@ public final class Main {
                     tables.get().isPresent()
                             ? NodeStatus.Check.passed("dynamodb")
                             : new NodeStatus.Check("dynamodb", false, "the port is not open yet"));
+        }
+        if (!restContext.isOpen()) {
+            PeerDiscovery.check(configuration).ifPresent(checks::add);
         }
         node.get().map(Main::writeCheck).ifPresent(checks::add);
         node.get().flatMap(Node::lag).map(Main::clusterCheck).ifPresent(checks::add);

@@ -51,7 +51,8 @@ public final class ClusterUseCases {
     }
 
     /** The members of a cluster with its id. */
-    public record Members(String cluster, List<ClusterMember> members, Duration retention) {
+    public record Members(
+            String cluster, List<ClusterMember> members, Duration retention, int format) {
         public Members {
             members = List.copyOf(members);
         }
@@ -69,7 +70,23 @@ public final class ClusterUseCases {
     }
 
     private Members shown(List<ClusterMember> members) {
-        return new Members(cluster().id(), members, cluster().retention());
+        return new Members(cluster().id(), members, cluster().retention(), cluster().format());
+    }
+
+    /** Ends a rolling upgrade. See {@link Cluster#upgrade}. */
+    public Members upgrade(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "upgrade the cluster");
+        cluster().upgrade();
+        LOG.log(Level.INFO, "format {0} activated by {1}", cluster().format(), principal.actor());
+        return shown(cluster().members());
+    }
+
+    /** See {@link Cluster#rotateKey}. */
+    public long rotateKey(Principal principal, String node) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "rotate keys of members");
+        long generation = cluster().rotateKey(new InstanceId(node));
+        LOG.log(Level.INFO, "key of {0} rotated by {1}", node, principal.actor());
+        return generation;
     }
 
     /** Sets how long old versions stay readable on all members. */

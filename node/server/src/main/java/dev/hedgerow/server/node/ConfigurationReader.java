@@ -193,7 +193,8 @@ public final class ConfigurationReader {
                 new ClusterOptions(
                         given(NodeOption.CLUSTER_ADDRESS),
                         (long) number(NodeOption.CLUSTER_LOG, 8, 65_536) << 20,
-                        join());
+                        join(),
+                        PeerDiscovery.read(this));
         CellOptions cell = CellOptions.read(this);
         NodeConfiguration.EgressSettings egress = new EgressReader(this, data).read();
         if (!violations.isEmpty()) {

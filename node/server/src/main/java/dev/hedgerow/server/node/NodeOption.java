@@ -245,7 +245,7 @@ public enum NodeOption {
             "127.0.0.1:7421",
             "HOST:PORT",
             "The address for the other nodes of a cluster. They use TLS with certificates of the cluster. "
-                    + "The node listens only there. A member keeps the address of its first start, and rejects another one. With port 0 the node chooses a free port."),
+                    + "The node listens only there. A member keeps its address until it starts with another one. With port 0 the node chooses a free port."),
     CLUSTER_LOG(
             "cluster-log",
             "256",
@@ -262,6 +262,16 @@ public enum NodeOption {
             "none",
             "a join token",
             "The token for `join`, from `hedgerow cluster token`. One node can use it, within an hour."),
+    PEERS(
+            "peers",
+            "none",
+            "HOST:PORT, with commas",
+            "The REST addresses of nodes that [form a cluster by themselves](kubernetes.md#how-the-cluster-forms), in the same order on each. This node's entry has the host of `cluster-address`."),
+    PEER_TOKEN(
+            "peer-token",
+            "none",
+            "hg_ and 32 to 128 letters or digits",
+            "The administrator's token of the cluster that `peers` form. New nodes join with it. Set it in the environment or the file, because other users can see flags."),
     INSECURE(
             "insecure",
             "false",
@@ -317,7 +327,7 @@ public enum NodeOption {
 
     /** Whether its value is never shown. */
     boolean isSecret() {
-        return this == CELL_TOKEN || this == JOIN_TOKEN || this == S3_SECRET_KEY;
+        return this == CELL_TOKEN || this == JOIN_TOKEN || this == S3_SECRET_KEY || this == PEER_TOKEN;
     }
 
     static Optional<NodeOption> of(String key) {

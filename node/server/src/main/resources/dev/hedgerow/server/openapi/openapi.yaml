@@ -1482,6 +1482,23 @@ paths:
       responses:
         "200": {description: The members of the cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/upgrade:
+    post:
+      tags: [cluster]
+      operationId: upgradeCluster
+      description: Activates the newest format. All members must run and support it. This needs the right to administer.
+      responses:
+        "200": {description: The cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/members/{node}/rotate:
+    parameters: [{name: node, in: path, required: true, description: The id of the member, schema: {type: string}}]
+    post:
+      tags: [cluster]
+      operationId: rotateMemberKey
+      description: Gives a running member a new key and certificate. This needs the right to administer.
+      responses:
+        "200": {description: The new certificate, content: {application/json: {schema: {$ref: "#/components/schemas/MemberKey"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/cluster/retention:
     post:
       tags: [cluster]
@@ -2025,11 +2042,12 @@ components:
     Cluster:
       description: "A cluster with its members."
       type: object
-      required: [id, members, retentionDays]
+      required: [id, members, retentionDays, format]
       properties:
         id: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
         retentionDays: {type: integer, description: "How long old versions of tables, operations and tokens are kept"}
+        format: {type: integer, description: "Of the data and messages that the members write"}
     Column:
       description: "A column's name and its Cypher type; `ANY` when its values have several."
       type: object
@@ -2656,6 +2674,13 @@ components:
         at: {type: string, description: "The timestamp at which the member was read"}
         rows: {type: integer, description: "Rows of all graphs, tables and registries"}
         crc: {type: string, description: "CRC-32C of all rows, in hexadecimal digits"}
+    MemberKey:
+      description: "The certificate of a member."
+      type: object
+      required: [node, generation]
+      properties:
+        node: {type: string}
+        generation: {type: integer, description: "How often its key was replaced"}
     Merge:
       description: "A request to merge a branch into another one."
       type: object

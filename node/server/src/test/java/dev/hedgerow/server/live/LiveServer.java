@@ -536,4 +536,8 @@ final class LiveServer implements AutoCloseable {
                 .get("id")
                 .asString();
     }
+
+    String scrape() {
+        return meters.scrape();
+    }
 }

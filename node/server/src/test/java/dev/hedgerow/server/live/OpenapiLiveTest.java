@@ -531,6 +531,8 @@ class OpenapiLiveTest {
             recorded("joinCluster", server.post("/v1/cluster/join", Requests.JOIN));
             String nobody = "in_00000000000000000000000000";
             recorded("changeLeader", server.post("/v1/cluster/leader", Map.of("node", nobody)));
+            recorded("upgradeCluster", server.post("/v1/cluster/upgrade", ""));
+            recorded("rotateMemberKey", server.post("/v1/cluster/members/" + node + "/rotate", ""));
             recorded("changeRetention", server.post("/v1/cluster/retention", Map.of("days", 9)));
             recorded("removeMember", server.delete("/v1/cluster/members/" + nobody));
             recorded("version", server.get("/v1/version"));

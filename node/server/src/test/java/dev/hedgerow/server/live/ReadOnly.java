@@ -42,6 +42,8 @@ final class ReadOnly {
                     "/v1/cluster/tokens",
                     "/v1/cluster/leader",
                     "/v1/cluster/retention",
+                    "/v1/cluster/upgrade",
+                    "/v1/cluster/members/{node}/rotate",
                     "/v1/ranges/move",
                     "/v1/cluster/members/{node}");
 

@@ -92,6 +92,8 @@ final class Requests {
         bodies.put("POST /v1/keys", Map.of("name", "made"));
         String node = "in_00000000000000000000000000";
         bodies.put("POST /v1/cluster/tokens", "");
+        bodies.put("POST /v1/cluster/upgrade", "");
+        bodies.put("POST /v1/cluster/members/{node}/rotate", "");
         bodies.put("POST /v1/cluster/leader", Map.of("node", node));
         bodies.put("POST /v1/cluster/retention", Map.of("days", 9));
         bodies.put("POST /v1/ranges/move", Map.of("table", "any", "group", 1));
