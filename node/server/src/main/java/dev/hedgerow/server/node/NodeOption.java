@@ -327,7 +327,10 @@ public enum NodeOption {
 
     /** Whether its value is never shown. */
     boolean isSecret() {
-        return this == CELL_TOKEN || this == JOIN_TOKEN || this == S3_SECRET_KEY || this == PEER_TOKEN;
+        return this == CELL_TOKEN
+                || this == JOIN_TOKEN
+                || this == S3_SECRET_KEY
+                || this == PEER_TOKEN;
     }
 
     static Optional<NodeOption> of(String key) {
