@@ -18,7 +18,7 @@ from ._transport import Call, Transport, new_key, pages, path
 from .automation import Task, Webhooks
 from .errors import HedgerowError, InvalidRequestError, NotFoundError
 from .graph import Graph, schema_text
-from .models import DeletedGraph, GraphInfo, Import, Token
+from .models import Backup, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
@@ -59,6 +59,24 @@ class Client:
         """The graphs that can be undeleted."""
         found = pages(self._transport, path("deleted-graphs"), "graphs")
         return [build(DeletedGraph, each) for each in found]
+
+    def backups(self, graph: str | None = None) -> list[Backup]:
+        """The archived backups of a graph's name, or of the server's cell, newest first."""
+        found = self._transport.json(Call("GET", path("backups"), {"graph": graph}))
+        return [build(Backup, each) for each in found["backups"]]
+
+    def restore_backup(
+        self,
+        graph: str,
+        *,
+        backup: str | None = None,
+        name: str | None = None,
+        key: str | None = None,
+    ) -> Graph:
+        """Creates a graph from a backup, by default the newest. ``name`` gives it another name."""
+        body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
+        call = Call("POST", path("backups", "restore"), body=body, key=key or new_key())
+        return self.graph(self._transport.json(call)["name"])
 
     def undelete_graph(
         self, graph: str, *, name: str | None = None, key: str | None = None

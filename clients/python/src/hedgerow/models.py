@@ -451,6 +451,24 @@ class GraphInfo:
     schema_version: int
     branch: str = "main"
     counts: dict[str, int] = field(default_factory=dict)
+    hibernated: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class MovePlan:
+    """A graph with its subgraphs, the cell that can take them, and their size on disk."""
+
+    graphs: list[str]
+    to: str
+    bytes: int
+
+
+@dataclass(frozen=True, slots=True)
+class Backup:
+    """A backup in the archive location, with every commit before ``at``."""
+
+    id: str
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)

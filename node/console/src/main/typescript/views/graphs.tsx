@@ -73,6 +73,7 @@ function GraphRow({ graph }: { graph: Graph }) {
                 {types.map(([type, each]) => `${count(each)} ${type}`).join(", ") || "empty"}
             </span>
             <span className="states">
+                {graph.hibernated && <Chip>hibernated</Chip>}
                 {graph.freshness?.state === "behind" && (
                     <Chip tone="warn">readers behind by {count(graph.freshness.commits)}</Chip>
                 )}

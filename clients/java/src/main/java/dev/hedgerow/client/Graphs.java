@@ -216,4 +216,45 @@ public final class Graphs {
         var body = new Graph.RenameGraph(next);
         return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
     }
+
+    /** Starts to move a graph with its history and its subgraphs to another cell. */
+    public Operation move(String name, String cell) {
+        return transport.post("/v1/moves", new Graph.Move(name, cell), null, Operation.class);
+    }
+
+    /** What {@link #move} would do. Changes nothing. */
+    public Graph.MovePlan previewMove(String name, String cell) {
+        return transport.post(
+                "/v1/moves/plan", new Graph.Move(name, cell), null, Graph.MovePlan.class);
+    }
+
+    /**
+     * Starts to move the rows of a graph to the archive location, until the next request for them.
+     */
+    public Operation hibernate(String name) {
+        return transport.post(
+                Paths.graph(name, "/hibernate").toString(), null, null, Operation.class);
+    }
+
+    /** Wakes a hibernated graph ahead of its next request. */
+    public Graph wake(String name) {
+        return transport.post(Paths.graph(name, "/wake").toString(), null, null, Graph.class);
+    }
+
+    /** Starts an incremental backup of a graph in the archive location. */
+    public Operation backUp(String name) {
+        return transport.post(Paths.graph(name, "/backup").toString(), null, null, Operation.class);
+    }
+
+    /** The backups of the graphs that have had a name, or else those of the node's cell. */
+    public Graph.ArchivedBackups backups(Optional<String> name) {
+        return transport.get(
+                Paths.of("/v1/backups").with("graph", name).toString(),
+                Graph.ArchivedBackups.class);
+    }
+
+    /** Creates a graph from a backup. */
+    public Graph restoreBackup(Graph.RestoreBackup request) {
+        return transport.post("/v1/backups/restore", request, null, Graph.class);
+    }
 }

@@ -163,6 +163,39 @@ public final class Moves {
         return MoveContext.find(reader, root);
     }
 
+    /** All ownership rows of a cell. */
+    public static List<Custody> custodies(Reader reader) {
+        var rows = new ArrayList<Custody>();
+        reader.stream(KeyRange.below(MoveContext.SPACE, Tuple.of("custody")))
+                .forEach(each ->
+                        rows.add(custody(reader, each.key().tuple().string(1)).orElseThrow()));
+        return rows;
+    }
+
+    /**
+     * Gives up graphs that another cell owns in a higher epoch, as a cell that was restored from a
+     * backup must. Their rows are dropped later.
+     *
+     * @param graphs the root first
+     * @throws HedgerowException STALE_EPOCH if this cell has received them in that epoch or a later
+     *     one
+     */
+    public void disown(Transaction tx, List<String> graphs, long epoch, int owner) {
+        String root = graphs.getFirst();
+        if (custody(tx, root)
+                .filter(row ->
+                        row.epoch() > epoch || (row.epoch() == epoch && !row.state().isSending()))
+                .isPresent()) {
+            throw MoveContext.stale(root, epoch);
+        }
+        for (String graph : graphs) {
+            context.cargo().release(tx, graph, owner);
+            context.transfers().seal(tx, context.cargo().extent(graph));
+            MoveContext.recordRoot(tx, graph, root);
+        }
+        context.put(tx, graphs, epoch, State.RETAINED, owner, Tuple.of());
+    }
+
     /** The cells that have had rows of a graph, as its owner knows them. */
     public static List<Integer> copies(Reader reader, String graph) {
         return MoveContext.copies(reader, graph);

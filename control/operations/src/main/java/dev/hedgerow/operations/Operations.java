@@ -337,4 +337,9 @@ public final class Operations {
             return question.apply(snapshot);
         }
     }
+
+    /** The operations on a target that have not ended, a row each. Sealing it rejects new ones. */
+    public static KeyRange queue(Target target) {
+        return Keys.open(target);
+    }
 }

@@ -22,7 +22,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Deletes graphs of a catalog, brings them back, and removes their rows. */
+/**
+ * Takes graphs out of a catalog, by deletion or by a move, brings them back, and removes their
+ * rows.
+ */
 public final class DeletedGraphs {
     private final Store store;
     private final Graphs graphs;
@@ -46,7 +49,11 @@ public final class DeletedGraphs {
         move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
     }
 
-    private static void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
+    private void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
+        // a hibernated graph takes no writes anyway
+        if (store.transfers().isHidden(branches)) {
+            return;
+        }
         for (Entry branch : tx.stream(branches)) {
             tx.put(to.apply(branch.key().tuple().string(2)), branch.value());
             tx.delete(branch.key());
@@ -153,5 +160,25 @@ public final class DeletedGraphs {
             Store.Scope.find(tx, keys).ifPresent(scope -> change.accept(scope, tx));
             return keys;
         });
+    }
+
+    /** Whether the graph exists or was deleted here, and has not moved away. */
+    public boolean isOwned(Reader reader, GraphId id) {
+        return reader.get(Graphs.graphKey(id))
+                .filter(row -> row.tuple().size() <= Graphs.CELL)
+                .isPresent();
+    }
+
+    /** Gives a graph to another cell. Its name is free here, and its id fails with MOVED. */
+    public void release(Transaction tx, GraphId id, int cell) {
+        CatalogEntry entry = graphs.entry(tx, id);
+        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
+        tx.put(GraphKeys.released(entry.tenant(), entry.name()), Tuple.of(id.value()));
+        tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())).with(cell));
+    }
+
+    /** Adds a graph whose rows have come from another cell. */
+    public void adopt(Transaction tx, CatalogEntry entry) {
+        graphs.takeName(tx, entry, entry.name());
     }
 }

@@ -25,6 +25,7 @@ import dev.hedgerow.query.Releases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.archive.Hibernation;
 import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.cell.GraphCreation;
 import dev.hedgerow.service.cell.LocalCatalog;
@@ -84,7 +85,8 @@ public final class GraphUseCases {
             CommitTimestamp head,
             Map<String, Long> counts,
             Freshness freshness,
-            Optional<Operation> lastOperation) {}
+            Optional<Operation> lastOperation,
+            boolean isHibernated) {}
 
     /**
      * Creates a graph in this cell.
@@ -198,7 +200,7 @@ public final class GraphUseCases {
                                                                 attachments()))));
     }
 
-    private static List<Graphs.Attachment> attachments() {
+    static List<Graphs.Attachment> attachments() {
         return Stream.concat(ReviewStore.attachments().stream(), Releases.attachments().stream())
                 .toList();
     }
@@ -284,9 +286,9 @@ public final class GraphUseCases {
     /** Empty for a graph that was deleted. */
     private Optional<Summary> summary(GraphId id) {
         try {
-            return Optional.of(summary(serviceDependencies.graphs().open(id)));
+            return Optional.of(summary(serviceDependencies.graphs().entry(id)));
         } catch (HedgerowException e) {
-            if (e.failure() == Failure.GRAPH_NOT_FOUND) {
+            if (e.failure() == Failure.GRAPH_NOT_FOUND || e.failure() == Failure.MOVED) {
                 return Optional.empty();
             }
             throw e;
@@ -294,32 +296,51 @@ public final class GraphUseCases {
     }
 
     public Summary show(Principal principal, String graph) {
-        return summary(authorizer.graph(principal, AccessLevel.READ, "read a graph", graph));
+        return summary(authorizer.entry(principal, AccessLevel.READ, "read a graph", graph));
     }
 
     private Summary summary(Graph graph) {
-        Map<String, Long> counts;
-        CommitTimestamp head;
-        int version;
+        return summary(graph.entry());
+    }
+
+    private Summary summary(CatalogEntry entry) {
+        Optional<Hibernation.Outline> stored = Optional.empty();
+        Hibernation.Outline outline;
+        try {
+            outline = outline(entry);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.MOVED) {
+                throw e;
+            }
+            stored =
+                    serviceDependencies.store().transact(tx -> Hibernation.outline(tx, entry.id()));
+            outline = stored.orElseGet(() -> outline(entry));
+        }
+        Optional<Operation> last =
+                serviceDependencies.operations().latest(Target.shared("graph", entry.id().value()));
+        return new Summary(
+                entry,
+                outline.schemaVersion(),
+                outline.head(),
+                outline.counts(),
+                outline.freshness(),
+                last,
+                stored.isPresent());
+    }
+
+    Hibernation.Outline outline(CatalogEntry entry) {
+        Graph graph = serviceDependencies.graphs().peek(entry);
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
-            head = view.commit();
-            version = view.schema().version();
-            counts =
+            return new Hibernation.Outline(
+                    view.schema().version(),
+                    view.commit(),
                     TypeCounts.of(
                             serviceDependencies.queries().releases(),
                             graph,
                             ViewAddress.MAIN,
-                            view);
+                            view),
+                    serviceDependencies.queries().freshness(graph, Branch.MAIN));
         }
-        Optional<Operation> last =
-                serviceDependencies.operations().latest(Target.shared("graph", graph.id().value()));
-        return new Summary(
-                graph.entry(),
-                version,
-                head,
-                counts,
-                serviceDependencies.queries().freshness(graph, Branch.MAIN),
-                last);
     }
 
     /**
@@ -430,7 +451,7 @@ public final class GraphUseCases {
 
     /** The graph's catalog entry. */
     public CatalogEntry entry(Principal principal, String graph) {
-        return authorizer.graph(principal, AccessLevel.READ, "read a graph", graph).entry();
+        return authorizer.entry(principal, AccessLevel.READ, "read a graph", graph);
     }
 
     /** Parses a commit id of a request. */

@@ -18,6 +18,8 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.archive.GraphBackup;
+import dev.hedgerow.service.archive.HibernateGraph;
 import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.export.ExportGraph;
 import dev.hedgerow.service.job.ApplySchema;
@@ -234,7 +236,13 @@ public final class OperationUseCases {
         } else if (List.of(ApplySchemaToGraphs.KIND, RequestOperation.FORK)
                 .contains(operation.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);
-        } else if (List.of(RemoveGraph.KIND, Erase.KIND, CompactGraph.KIND, ExportGraph.KIND)
+        } else if (List.of(
+                        RemoveGraph.KIND,
+                        Erase.KIND,
+                        CompactGraph.KIND,
+                        ExportGraph.KIND,
+                        HibernateGraph.KIND,
+                        GraphBackup.KIND)
                 .contains(operation.kind())) {
             authorizer.check(principal, AccessLevel.ADMINISTER, action);
         } else {

@@ -211,6 +211,7 @@ public final class ReviewUseCases {
         String act = "review %s %s".formatted(open.id(), request);
         String id =
                 idempotentExecutor
+                        .of(open.id())
                         .execute(
                                 principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
                         .text();
@@ -434,30 +435,39 @@ public final class ReviewUseCases {
             BiFunction<Transaction, Changed, Review> change) {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, action.name(), graph);
         var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        action.key(),
-                        "%s %s %s %s".formatted(action.name(), open.id(), id, action.arguments()),
-                        tx -> {
-                            Review review =
-                                    ReviewStore.find(tx, open.id(), id)
-                                            .orElseThrow(() -> missing(open, id));
-                            var _ = requireOpen(review);
-                            boolean own =
-                                    action.name().startsWith("close")
-                                            && open.findBranch(tx, review.from())
-                                                    .filter(from ->
-                                                            Authorizer.mayWrite(principal, from))
-                                                    .isPresent();
-                            if (!own) {
-                                var _ =
-                                        authorizer.branch(
-                                                principal, action.name(), graph, review.into());
-                            }
-                            var changed = new Changed(open.id(), review);
-                            ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
-                            return id;
-                        });
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                action.key(),
+                                "%s %s %s %s"
+                                        .formatted(
+                                                action.name(), open.id(), id, action.arguments()),
+                                tx -> {
+                                    Review review =
+                                            ReviewStore.find(tx, open.id(), id)
+                                                    .orElseThrow(() -> missing(open, id));
+                                    var _ = requireOpen(review);
+                                    boolean own =
+                                            action.name().startsWith("close")
+                                                    && open.findBranch(tx, review.from())
+                                                            .filter(from ->
+                                                                    Authorizer.mayWrite(
+                                                                            principal, from))
+                                                            .isPresent();
+                                    if (!own) {
+                                        var _ =
+                                                authorizer.branch(
+                                                        principal,
+                                                        action.name(),
+                                                        graph,
+                                                        review.into());
+                                    }
+                                    var changed = new Changed(open.id(), review);
+                                    ReviewStore.put(
+                                            tx, events, open.id(), change.apply(tx, changed));
+                                    return id;
+                                });
         return new ReviewDetails(open, find(open, id));
     }
 

@@ -348,11 +348,13 @@ public final class SchemaUseCases {
                                 requested.branch(),
                                 requested.text());
         IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
-                        principal,
-                        requested.key(),
-                        act,
-                        tx -> text(begin(tx, principal, open, requested)));
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                requested.key(),
+                                act,
+                                tx -> text(begin(tx, principal, open, requested)));
         return begun(open, requested, idempotentResult.text());
     }
 

@@ -243,27 +243,28 @@ public final class SourceUseCases {
                                 id,
                                 HexFormat.of().formatHex(Digests.sha256(upstream + " " + policy)));
         var _ =
-                once.execute(
-                        principal,
-                        key,
-                        act,
-                        tx -> {
-                            var _ =
-                                    authorizer.graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.ADMINISTER,
-                                            "add a source",
-                                            id);
-                            var _ =
-                                    parts.operations()
-                                            .cancelAll(
+                once.of(new GraphId(id))
+                        .execute(
+                                principal,
+                                key,
+                                act,
+                                tx -> {
+                                    var _ =
+                                            authorizer.graph(
                                                     tx,
-                                                    RefreshSource.target(id),
-                                                    principal.actor());
-                            addition.store(tx);
-                            return id;
-                        });
+                                                    principal,
+                                                    AccessLevel.ADMINISTER,
+                                                    "add a source",
+                                                    id);
+                                    var _ =
+                                            parts.operations()
+                                                    .cancelAll(
+                                                            tx,
+                                                            RefreshSource.target(id),
+                                                            principal.actor());
+                                    addition.store(tx);
+                                    return id;
+                                });
         return show(principal, id);
     }
 
@@ -370,14 +371,15 @@ public final class SourceUseCases {
                         .id()
                         .value();
         var _ =
-                once.execute(
-                        principal,
-                        key,
-                        "%s source %s".formatted(action, id),
-                        tx -> {
-                            act(tx, principal, id, action);
-                            return id;
-                        });
+                once.of(new GraphId(id))
+                        .execute(
+                                principal,
+                                key,
+                                "%s source %s".formatted(action, id),
+                                tx -> {
+                                    act(tx, principal, id, action);
+                                    return id;
+                                });
         return show(principal, id);
     }
 
@@ -431,7 +433,8 @@ public final class SourceUseCases {
         Graph open = steered(principal, graph, AccessLevel.ADMINISTER);
         String id = open.id().value();
         String branch =
-                once.execute(
+                once.of(new GraphId(id))
+                        .execute(
                                 principal,
                                 key,
                                 "remove source " + id,

@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -110,14 +111,19 @@ public final class StorageUseCases {
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
         authorizer.checkErasure(principal, "change a retention");
         var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "retain %s\n%s".formatted(open.id(), retention),
-                        tx -> {
-                            scope(tx, open).retain(tx, retention);
-                            return "";
-                        });
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "retain %s\n%s".formatted(open.id(), retention),
+                                tx -> {
+                                    // conflicts with a move and a hibernation
+                                    var _ = serviceDependencies.graphs().entry(tx, open.id());
+                                    var _ = open.findBranch(tx, Branch.MAIN);
+                                    scope(tx, open).retain(tx, retention);
+                                    return "";
+                                });
         return show(principal, open.id().value());
     }
 
@@ -171,6 +177,8 @@ public final class StorageUseCases {
     /** Starts to erase a node with its edges from every commit and every file. */
     public OperationId erase(
             Principal principal, String graph, EntityKey.NodeKey node, Optional<String> key) {
+        // wakes it
+        var _ = authorizer.graph(principal, AccessLevel.ADMINISTER, "erase a node", graph);
         return start(
                 principal,
                 "erase a node",

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Creates and holds all use cases of a node. */
 public final class UseCases {
@@ -42,7 +43,7 @@ public final class UseCases {
     private final BranchUseCases branches;
     private final SchemaUseCases schemas;
     private final RowUseCases rows;
-    private final ExportUseCases exports;
+    private final TransferUseCases.Exports exports;
     private final MergeUseCases merges;
     private final ReviewUseCases reviews;
     private final GraphQueryUseCases graphQueries;
@@ -69,10 +70,11 @@ public final class UseCases {
     private final Promotions promotions;
     private final AutomationUseCases automation;
     private final SourceUseCases sources;
+    private final TransferUseCases transfers;
 
     public UseCases(ServiceDependencies parts, Quotas quotas, Duration registryGrace) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
-        authorizer = new Authorizer(parts.graphs(), sizes);
+        authorizer = new Authorizer(parts.store(), parts.graphs(), sizes);
         var once = new IdempotentExecutor(parts.store(), parts.environment());
         removeGraph = new RemoveGraph(parts);
         erase = Erase.of(parts);
@@ -89,7 +91,7 @@ public final class UseCases {
                         parts, authorizer, once, applySchema, applySchemaToGraphs, unfinished);
         branches = new BranchUseCases(parts, authorizer, once, quotas);
         rows = new RowUseCases(parts, authorizer);
-        exports = new ExportUseCases(parts, authorizer, once, rows);
+        exports = new TransferUseCases.Exports(parts, authorizer, once, rows);
         var checks = new Checks(parts.queries(), authorizer);
         reviews = new ReviewUseCases(parts, authorizer, once, checks);
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
@@ -123,23 +125,27 @@ public final class UseCases {
                         checks,
                         promotions);
         sources = new SourceUseCases(parts, authorizer, once, refresh, actions);
+        transfers = new TransferUseCases(parts, authorizer, once, graphs, erase, actions);
         automation = new AutomationUseCases(parts, authorizer, once, operations, actions);
     }
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(
-                promotions,
-                automation.delivery(),
-                sources.operationType(),
-                removeGraph,
-                exports.operationType(),
-                applySchema,
-                changeRule,
-                applySchemaToGraphs,
-                erase,
-                compactGraph,
-                deletion);
+        return Stream.concat(
+                        transfers.operationTypes().stream(),
+                        Stream.<OperationType<?>>of(
+                                promotions,
+                                automation.delivery(),
+                                sources.operationType(),
+                                removeGraph,
+                                exports.operationType(),
+                                applySchema,
+                                changeRule,
+                                applySchemaToGraphs,
+                                erase,
+                                compactGraph,
+                                deletion))
+                .toList();
     }
 
     /**
@@ -172,7 +178,7 @@ public final class UseCases {
         return rows;
     }
 
-    public ExportUseCases exports() {
+    public TransferUseCases.Exports exports() {
         return exports;
     }
 
@@ -202,6 +208,11 @@ public final class UseCases {
     /** Dependent operations, schedules and webhooks. */
     public AutomationUseCases automation() {
         return automation;
+    }
+
+    /** Moves, hibernation and backups. */
+    public TransferUseCases transfers() {
+        return transfers;
     }
 
     public SourceUseCases sources() {

@@ -165,7 +165,9 @@ public final class GraphCommands {
             table.row(
                     graph.name(),
                     CellFormat.totals(graph.counts()),
-                    graph.freshness().map(GraphCommands::freshness).orElse(""),
+                    graph.hibernated()
+                            ? "hibernated"
+                            : graph.freshness().map(GraphCommands::freshness).orElse(""),
                     graph.commit(),
                     TextFormat.moment(graph.createdAt()));
         }
@@ -181,6 +183,9 @@ public final class GraphCommands {
     @Command(name = "show", description = "Show a graph")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         Graph graph = session.node().graph(graphAddress.graph()).show();
+        if (graph.hibernated()) {
+            return session.answer(graph, _ -> session.table(table(List.of(graph)), ""));
+        }
         var shown = new Shown(graph, session.node().graphs().storage(graph.id()));
         return session.answer(shown, _ -> print(graph, shown.storage()));
     }
@@ -249,6 +254,36 @@ public final class GraphCommands {
     int compact(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         return OperationCommands.watch(
                 session, session.node().graphs().compact(graphAddress.graph()).id());
+    }
+
+    @Command(
+            name = "move",
+            description = "Move a graph with its history and subgraphs to another cell")
+    int move(
+            @Parameters(paramLabel = "GRAPH") GraphAddress address,
+            @Option(names = "--to", required = true, paramLabel = "CELL", description = "Its name")
+                    String cell,
+            @Option(names = "--dry-run", description = "Only check the move") boolean isDryRun) {
+        var graphs = session.node().graphs();
+        if (!isDryRun) {
+            return OperationCommands.watch(session, graphs.move(address.graph(), cell).id());
+        }
+        Graph.MovePlan plan = graphs.previewMove(address.graph(), cell);
+        String what = String.join(", ", plan.graphs()) + ": " + TextFormat.bytes(plan.bytes());
+        String text = "%s would move from %s to %s".formatted(what, plan.from(), plan.to());
+        return session.answer(plan, _ -> session.print(text));
+    }
+
+    @Command(name = "hibernate", description = "Keep a graph in the archive until its next request")
+    int hibernate(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
+        return OperationCommands.watch(
+                session, session.node().graphs().hibernate(address.graph()).id());
+    }
+
+    @Command(name = "wake", description = "Wake a hibernated graph ahead of its next request")
+    int wake(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
+        Graph graph = session.node().graphs().wake(address.graph());
+        return session.answer(graph, _ -> session.print(graph.name() + " is awake"));
     }
 
     private static String describe(Operation operation) {

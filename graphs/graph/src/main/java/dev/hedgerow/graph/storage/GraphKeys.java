@@ -33,6 +33,11 @@ public final class GraphKeys {
         return KeyRange.below(GRAPH, Tuple.of("name", tenant));
     }
 
+    /** The graph that had the name when it moved away. */
+    public static Key released(String tenant, String name) {
+        return GRAPH.key("released", tenant, name);
+    }
+
     public static KeyRange names() {
         return KeyRange.below(GRAPH, Tuple.of("name"));
     }

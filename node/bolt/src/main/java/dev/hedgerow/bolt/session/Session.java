@@ -6,6 +6,7 @@ import dev.hedgerow.bolt.cluster.CellTunnels;
 import dev.hedgerow.bolt.cluster.Members;
 import dev.hedgerow.bolt.cluster.Tunnel;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -35,6 +36,8 @@ public final class Session implements Runnable {
     private static final Set<String> FATAL =
             Set.of(Status.INVALID, Status.INVALID_FORMAT, Status.UNAUTHORIZED);
     private static final long ROUTING_SECONDS = 10;
+    private static final Duration MOVE_MAX = Duration.ofSeconds(15);
+    private static final Duration MOVE_PAUSE = Duration.ofMillis(10);
 
     private final Context context;
     private final Inbox inbox;
@@ -301,7 +304,25 @@ public final class Session implements Runnable {
                         Map.of("role", "ROUTE", "addresses", table.all())));
     }
 
+    /** Drivers do not repeat an auto-commit query, so it waits here for a graph that moves. */
     private void begin(Request request, Login user) {
+        Clock clock = context.environment().clock();
+        for (Deadline deadline = clock.deadline(MOVE_MAX); ; clock.sleep(MOVE_PAUSE)) {
+            try {
+                open(request, user);
+                return;
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.MOVED
+                        || deadline.passed(clock)
+                        || inbox.isInterrupted()) {
+                    throw e;
+                }
+                endTransaction();
+            }
+        }
+    }
+
+    private void open(Request request, Login user) {
         Options options = request.options();
         Principal principal = principal(user);
         account.beginTransaction();

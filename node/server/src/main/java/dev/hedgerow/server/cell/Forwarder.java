@@ -142,6 +142,7 @@ final class Forwarder {
                             request.header(name, value);
                         }
                     });
+            call.key().ifPresent(key -> request.setHeader("idempotency-key", key));
             hop.graph().ifPresent(graph -> request.header(GRAPH, graph.value()));
             return request.header("authorization", "Bearer " + visit.secret())
                     .header(HOPS, Integer.toString(visit.hops() + 1));

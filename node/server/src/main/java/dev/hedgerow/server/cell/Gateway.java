@@ -4,6 +4,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
@@ -38,7 +39,9 @@ public final class Gateway {
 
     /** Must be called before the context opens. */
     public void open(FleetUseCases fleet, CellClient client, MeterRegistry meters) {
-        var proxy = new GraphProxy(fleet, new Forwarder(fleet.link(), client, meters));
+        var proxy =
+                new GraphProxy(
+                        fleet, new Forwarder(fleet.link(), client, meters), new Ids(environment));
         dispatcher =
                 new Dispatcher(
                         fleet, proxy, new FleetLists(context, fleet, proxy, local, environment));

@@ -4,20 +4,31 @@ import dev.hedgerow.cells.Router;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.service.FleetUseCases;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Takes a call to the cell that has its graph, and repeats it when the graph moves away under it.
  */
 final class GraphProxy {
+    /**
+     * These routes can fail with MOVED after their commit, so only a key makes their repetition
+     * safe.
+     */
+    private static final Pattern READS_AFTER_COMMIT =
+            Pattern.compile("/v1/graphs/\\{graph}/(?!query$|mutate$|find$|search$|.*/run$).*");
+
+    private final Ids ids;
     private final FleetUseCases fleet;
     private final Router router;
     private final Forwarder forwarder;
 
-    GraphProxy(FleetUseCases fleet, Forwarder forwarder) {
+    GraphProxy(FleetUseCases fleet, Forwarder forwarder, Ids ids) {
+        this.ids = ids;
         this.fleet = fleet;
         this.router = fleet.router();
         this.forwarder = forwarder;
@@ -31,6 +42,10 @@ final class GraphProxy {
     }
 
     Reply atOwner(Visit visit, String graph) {
+        if (!visit.route().method().equals("GET")
+                && READS_AFTER_COMMIT.matcher(visit.route().path()).matches()) {
+            visit.call().assignKey(ids.body());
+        }
         Reply reply =
                 visit.hops() > 0
                         ? step(visit, graph)

@@ -24,6 +24,7 @@ public final class Call {
     private final Map<String, String> query;
     private final Content content;
     private volatile boolean isConsumed;
+    private volatile Optional<String> assignedKey = Optional.empty();
 
     Call(Head head, Map<String, String> parameters, Map<String, String> query, Content content) {
         this.head = head;
@@ -121,9 +122,14 @@ public final class Call {
                 .filter(text -> !text.isEmpty());
     }
 
+    /** Sets the idempotency key that counts if the caller has sent none. */
+    public void assignKey(String key) {
+        assignedKey = Optional.of(key);
+    }
+
     /** The idempotency key. A key that is too long or has invalid characters is refused. */
     public Optional<String> key() {
-        Optional<String> key = header("idempotency-key");
+        Optional<String> key = header("idempotency-key").or(() -> assignedKey);
         key.ifPresent(text -> {
             boolean plain = text.chars().allMatch(c -> c > ' ' && c < 0x7f);
             if (text.isEmpty() || text.length() > KEY_MAX || !plain) {

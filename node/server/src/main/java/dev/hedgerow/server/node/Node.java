@@ -34,8 +34,9 @@ import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.cell.CellClient;
 import dev.hedgerow.server.csv.CsvFiles;
 import dev.hedgerow.server.rest.source.SourceMeters;
+import dev.hedgerow.server.rest.transfer.TransferMeters;
 import dev.hedgerow.service.AutomationUseCases;
-import dev.hedgerow.service.ExportUseCases;
+import dev.hedgerow.service.TransferUseCases;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
@@ -126,6 +127,7 @@ public final class Node implements AutoCloseable {
             restoredDataFolder.complete();
         }
         startMaintenance();
+        useCases.transfers().start(cluster.map(Cluster::id).orElse(identity.instance().value()));
         runner = runner(operations, configuration);
         runner.start(identity.instance(), identity.incarnation());
         var deleted = new DeletedGraphs(store, graphs);
@@ -173,7 +175,8 @@ public final class Node implements AutoCloseable {
                 configuration.egress().webhookHosts(),
                 configuration.egress().sourceLocations(),
                 configuration.egress().exportLocations(),
-                configuration.egress().databases());
+                configuration.egress().databases(),
+                configuration.egress().archive());
     }
 
     private Graphs graphs(NodeConfiguration configuration, Environment environment) {
@@ -381,9 +384,12 @@ public final class Node implements AutoCloseable {
                 .description("Attempts to deliver an event that have failed")
                 .register(registry);
         FunctionCounter.builder(
-                        "hedgerow.export.rows", useCases.exports(), ExportUseCases::exportedRows)
+                        "hedgerow.export.rows",
+                        useCases.exports(),
+                        TransferUseCases.Exports::exportedRows)
                 .description("Rows of completed exports as Parquet or CSV")
                 .register(registry);
+        new TransferMeters(useCases.transfers(), registry).register();
         SourceMeters.register(useCases.sources(), registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
         meters.start(registry, data, environment);
@@ -401,6 +407,7 @@ public final class Node implements AutoCloseable {
         heartbeat.close();
         cellHeartbeat.close();
         useCases.sources().stop();
+        useCases.transfers().stop();
         useCases.automation().stopSensor();
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);

@@ -41,7 +41,8 @@ public record NodeConfiguration(
             AllowedHosts webhookHosts,
             AllowedLocations sourceLocations,
             AllowedLocations exportLocations,
-            Egress.Databases databases) {}
+            Egress.Databases databases,
+            Egress.Archive archive) {}
 
     /**
      * How the node joins a cluster.

@@ -178,7 +178,7 @@ final class NodeMeters implements AutoCloseable {
         }
         for (GraphId graph : all) {
             try {
-                Freshness found = queries.freshness(graphs.open(graph), Branch.MAIN);
+                Freshness found = queries.freshness(graphs.peek(graphs.entry(graph)), Branch.MAIN);
                 states.merge(word(found.state()), 1, Integer::sum);
                 lag = lag.compareTo(found.lag()) < 0 ? found.lag() : lag;
             } catch (HedgerowException e) {

@@ -145,6 +145,26 @@ public enum NodeOption {
             "none",
             "directories and s3://BUCKET/PREFIX, with commas",
             "Where the node can write [exports](exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
+    ARCHIVE_LOCATION(
+            "archive-location",
+            "none",
+            "a directory or s3://BUCKET/PREFIX",
+            "Where the node keeps [hibernated graphs and backups](archives.md). All nodes of a cell must reach the same one."),
+    HIBERNATE_AFTER(
+            "hibernate-after",
+            "none",
+            "a period such as 12h or 30d",
+            "Hibernates graphs that had no request for so long. Give all nodes of a cell the same value."),
+    BACKUP_INTERVAL(
+            "backup-interval",
+            "none",
+            "a period such as 15m or 6h",
+            "Backs the cell up to `archive-location`. The node of the cell that has started last decides."),
+    BACKUP_RETENTION(
+            "backup-retention",
+            "7d",
+            "a period",
+            "How long backups stay in `archive-location`. The last one of a cell or graph always stays."),
     S3_ENDPOINT(
             "s3-endpoint",
             "none",

@@ -16,6 +16,7 @@ import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
 import dev.hedgerow.server.rest.automation.AutomationRoutes;
 import dev.hedgerow.server.rest.source.SourceRoutes;
+import dev.hedgerow.server.rest.transfer.TransferRoutes;
 import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.service.AccessLevel;
@@ -102,6 +103,7 @@ public final class RestContext {
         routes.addAll(new AutomationRoutes(this).routes());
         routes.addAll(new SourceRoutes(this).routes());
         routes.addAll(new StorageRoutes(this).routes());
+        routes.addAll(new TransferRoutes(this).routes());
         routes.addAll(new FleetRoutes(this).routes());
         routes.addAll(new CellRoutes(this).routes());
         routes.addAll(new ClusterRoutes(this).routes());

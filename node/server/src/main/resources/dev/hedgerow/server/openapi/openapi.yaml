@@ -132,6 +132,80 @@ paths:
       responses:
         "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/moves:
+    post:
+      tags: [graphs]
+      operationId: moveGraph
+      description: |
+        Moves a graph with its history and subgraphs to another cell. Requests continue. Only for the operator.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/moves/plan:
+    post:
+      tags: [graphs]
+      operationId: planMove
+      description: |
+        Checks a move. Changes nothing.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
+      responses:
+        "200": {description: "The plan", content: {application/json: {schema: {$ref: "#/components/schemas/MovePlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/hibernate:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: hibernateGraph
+      description: |
+        Keeps the rows of the graph in the archive location, until the next request for them.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/wake:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: wakeGraph
+      description: |
+        Wakes a hibernated graph. After 20 seconds it fails with `not_ready`, and the graph continues to wake.
+      responses:
+        "200": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/backup:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: backUpGraph
+      description: |
+        Backs the graph up to the archive location, incrementally.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/backups:
+    get:
+      tags: [graphs]
+      operationId: listBackups
+      description: |
+        The archived backups of the graphs that have had a name, or else those of this node's cell.
+      parameters: [{name: graph, in: query, description: "A name", schema: {type: string}}]
+      responses:
+        "200": {description: "The backups", content: {application/json: {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/backups/restore:
+    post:
+      tags: [graphs]
+      operationId: restoreBackup
+      description: |
+        Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RestoreBackup"}}}}
+      responses:
+        "201": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/erase:
     parameters: [{$ref: "#/components/parameters/graph"}]
     post:

@@ -126,6 +126,7 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}",
                 new Write("/v1/graphs/cities", null, "/v1/graphs/spare", null));
+        transfers(writes, graph);
         return writes;
     }
 
@@ -447,6 +448,9 @@ class IdempotencyTest {
         assertThat(new TreeSet<>(writes.keySet())).as("writes that are tried").isEqualTo(routes);
 
         writes.forEach((route, write) -> {
+            if (route.equals("POST /v1/moves")) {
+                server.addCell("far");
+            }
             String method = route.substring(0, route.indexOf(' '));
             var key = Map.of("Idempotency-Key", "key-" + route.replaceAll("\\W", ""));
             var first = server.ask(server.token(), method, write.path(), write.body(), key);
@@ -525,5 +529,26 @@ class IdempotencyTest {
             assertThat(refused.status()).isEqualTo(400);
             assertThat(refused.text("detail")).contains("Idempotency-Key", "1 to 128");
         }
+    }
+
+    private void transfers(Map<String, Write> writes, String graph) {
+        server.towns("idle");
+        for (String action : List.of("/backup", "/hibernate")) {
+            writes.put(
+                    graph + action,
+                    new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
+        }
+        put(
+                writes,
+                "POST /v1/backups/restore",
+                "/v1/backups/restore",
+                Map.of("graph", "idle", "name", "restored"),
+                Map.of("graph", "idle", "name", "other"));
+        put(
+                writes,
+                "POST /v1/moves",
+                "/v1/moves",
+                Map.of("graph", "idle", "to", "far"),
+                Map.of("graph", "spare", "to", "far"));
     }
 }

@@ -32,6 +32,7 @@ import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -91,6 +92,7 @@ final class LiveServer implements AutoCloseable {
     private final PrometheusMeterRegistry meters =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final long bodyMemory;
+    private final List<LiveServer> cells = new ArrayList<>();
     private Optional<BoltServer> bolt = Optional.empty();
 
     LiveServer(Path folder) throws IOException {
@@ -305,6 +307,8 @@ final class LiveServer implements AutoCloseable {
                                 "127.0.0.1:1",
                                 "--source-locations",
                                 files,
+                                "--archive-location",
+                                Files.createDirectories(data.resolveSibling("archive")).toString(),
                                 "--export-locations",
                                 files));
         all.addAll(flags);
@@ -517,6 +521,7 @@ final class LiveServer implements AutoCloseable {
 
     @Override
     public void close() {
+        cells.forEach(LiveServer::close);
         closeBolt();
         http.close();
         tls.ifPresent(NodeTls::close);
@@ -539,5 +544,15 @@ final class LiveServer implements AutoCloseable {
 
     String scrape() {
         return meters.scrape();
+    }
+
+    /** Starts a further cell of this node's fleet, which closes with it. */
+    void addCell(String name) {
+        Path folder = data.resolveSibling(name);
+        try {
+            cells.add(withFlags(folder, invited(folder, Map.of("name", name))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -211,6 +211,7 @@ class OpenapiLiveTest {
             node();
             failures();
             removal();
+            transfers();
             return asked;
         }
 
@@ -562,6 +563,24 @@ class OpenapiLiveTest {
             recorded("createGraph", server.post("/v1/graphs", "{\"name\": 1"));
             var bad = Map.of("type", "Town", "data", Map.of("cod", "X"));
             recorded("mutate", server.post("/v1/graphs/tour/mutate", Map.of("ops", List.of(bad))));
+        }
+
+        private void transfers() {
+            String graph = "/v1/graphs/idle";
+            server.towns("idle");
+            server.ended(recorded("backUpGraph", server.post(graph + "/backup", null)).text("id"));
+            recorded("listBackups", server.get("/v1/backups?graph=idle"));
+            recorded(
+                    "restoreBackup",
+                    server.post(
+                            "/v1/backups/restore", Map.of("graph", "idle", "name", "restored")));
+            server.ended(
+                    recorded("hibernateGraph", server.post(graph + "/hibernate", null)).text("id"));
+            recorded("wakeGraph", server.post(graph + "/wake", null));
+            server.addCell("far");
+            var move = Map.of("graph", "idle", "to", "far");
+            recorded("planMove", server.post("/v1/moves/plan", move));
+            server.ended(recorded("moveGraph", server.post("/v1/moves", move)).text("id"));
         }
 
         private void removal() {

@@ -24,6 +24,8 @@ final class ReadOnly {
                     "/v1/graphs/{graph}/schema/plan",
                     "/v1/schema/plan",
                     "/v1/sources/plan",
+                    "/v1/moves/plan",
+                    "/v1/graphs/{graph}/wake",
                     "/v1/cluster/join",
                     "/v1/session");
 

@@ -78,6 +78,7 @@ final class Requests {
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
         automation(bodies);
+        transfers(bodies, graph);
         fleet(bodies);
         bodies.put(graph + "/compact", "");
         bodies.put(graph + "/export", Map.of("to", "not/absolute"));
@@ -136,5 +137,13 @@ final class Requests {
         bodies.put("PUT /v1/tiers/{tier}", Map.of());
         bodies.put("POST /v1/tenants", Map.of("name", "made"));
         bodies.put("POST /v1/tenants/{tenant}/tokens", "");
+    }
+
+    private static void transfers(Map<String, Object> bodies, String graph) {
+        List.of("/hibernate", "/wake", "/backup").forEach(action -> bodies.put(graph + action, ""));
+        List.of("", "/plan")
+                .forEach(plan ->
+                        bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
+        bodies.put("POST /v1/backups/restore", Map.of("graph", "none", "name", "made"));
     }
 }

@@ -13,6 +13,7 @@ import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,10 +33,12 @@ public final class Authorizer {
 
     private static final int NAMES_LOOKED_AT = 500;
 
+    private final Store store;
     private final Graphs graphs;
     private final GraphSizes sizes;
 
-    public Authorizer(Graphs graphs, GraphSizes sizes) {
+    public Authorizer(Store store, Graphs graphs, GraphSizes sizes) {
+        this.store = store;
         this.sizes = sizes;
         this.graphs = graphs;
     }
@@ -112,21 +115,16 @@ public final class Authorizer {
      *     outside the caller's scope
      */
     public Graph graph(Principal principal, AccessLevel needed, String what, String nameOrId) {
+        return graphs.open(entry(principal, needed, what, nameOrId));
+    }
+
+    /** The same without waking a hibernated graph. */
+    public CatalogEntry entry(
+            Principal principal, AccessLevel needed, String what, String nameOrId) {
         check(principal, needed, what);
-        if (!GraphId.matches(nameOrId)) {
-            return graphs.find(principal.tenant(), nameOrId)
-                    .filter(graph -> principal.scope().includes(graph.id(), nameOrId))
-                    .orElseThrow(() -> missing(principal, nameOrId));
+        try (var now = store.snapshot()) {
+            return graph(now, principal, needed, what, nameOrId);
         }
-        var id = new GraphId(nameOrId);
-        if (!includes(principal, id)) {
-            throw missing(principal, nameOrId);
-        }
-        Graph graph = graphs.open(id);
-        if (!graph.entry().tenant().equals(principal.tenant())) {
-            throw missing(principal, nameOrId);
-        }
-        return graph;
     }
 
     /** {@link #graph(Principal, AccessLevel, String, String)} at the reader's timestamp. */
@@ -137,8 +135,19 @@ public final class Authorizer {
                 GraphId.matches(nameOrId)
                         ? new GraphId(nameOrId)
                         : graphs.find(reader, principal.tenant(), nameOrId)
+                                .or(() -> graphs.released(reader, principal.tenant(), nameOrId))
                                 .orElseThrow(() -> missing(principal, nameOrId));
-        CatalogEntry entry = graphs.entry(reader, id);
+        CatalogEntry entry;
+        try {
+            entry = graphs.entry(reader, id);
+        } catch (HedgerowException e) {
+            // not even the reason is for other callers
+            throw includes(principal, id)
+                            && (e.failure() != Failure.MOVED
+                                    || graphs.lastEntry(id).tenant().equals(principal.tenant()))
+                    ? e
+                    : missing(principal, nameOrId);
+        }
         if (!principal.scope().includes(id, entry.name())
                 || !entry.tenant().equals(principal.tenant())) {
             throw missing(principal, nameOrId);

@@ -1,7 +1,9 @@
 package dev.hedgerow.service.access;
 
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.store.Store;
@@ -21,8 +23,14 @@ public final class IdempotentExecutor {
 
     private final Store store;
     private final Environment environment;
+    private final Optional<GraphId> graph;
 
     public IdempotentExecutor(Store store, Environment environment) {
+        this(store, environment, Optional.empty());
+    }
+
+    private IdempotentExecutor(Store store, Environment environment, Optional<GraphId> graph) {
+        this.graph = graph;
         this.store = store;
         this.environment = environment;
     }
@@ -53,6 +61,11 @@ public final class IdempotentExecutor {
             case Store.Outcome.Replayed<String>(byte[] receipt, _) ->
                     new IdempotentResult(readResult(receipt, act), true);
         };
+    }
+
+    /** For actions on one graph. Their keys move with it, and its seal rejects them. */
+    public IdempotentExecutor of(GraphId id) {
+        return new IdempotentExecutor(store, environment, Optional.of(id));
     }
 
     /** The result of the first request with the key. */
@@ -90,7 +103,9 @@ public final class IdempotentExecutor {
                 .map(text ->
                         TransactionOptions.DEFAULT.withToken(
                                 new TransactionOptions.Token(
-                                        SERVICE.key("once", principal.tenant()),
+                                        graph.map(id -> Graphs.keys(id).from())
+                                                .orElseGet(() ->
+                                                        SERVICE.key("once", principal.tenant())),
                                         text,
                                         environment.clock().instant())))
                 .orElse(TransactionOptions.DEFAULT);

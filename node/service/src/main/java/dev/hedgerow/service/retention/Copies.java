@@ -90,6 +90,18 @@ public final class Copies {
         record(tx, source, FORK, "%s, created as '%s'".formatted(fork, name));
     }
 
+    /** Records that a directory of the archive location has backups of the graph. */
+    public static void recordSeries(Transaction tx, GraphId graph, String directory) {
+        tx.put(
+                SERVICE.key("copy", graph.value(), DUMP, directory),
+                Tuple.of(
+                        "backups below %s in the archive location, the last".formatted(directory)));
+    }
+
+    public static KeyRange keys(GraphId graph) {
+        return KeyRange.below(SERVICE, Tuple.of("copy", graph.value()));
+    }
+
     public static void recordExport(Transaction tx, GraphId source, String location) {
         record(tx, source, EXPORT, "written to " + location);
     }

@@ -16,6 +16,8 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.archive.GraphBackup;
+import dev.hedgerow.service.archive.Hibernation;
 import dev.hedgerow.service.automation.Webhook;
 import dev.hedgerow.service.cell.LocalCatalog;
 import dev.hedgerow.service.job.RemoveGraph;
@@ -79,6 +81,8 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
         // its replication slot would keep the log of the database for a week
         var _ = SourceStore.remove(tx, graph.id());
+        // conflicts with the end of a wake
+        var _ = Hibernation.outline(tx, graph.id());
         deleted.delete(tx, graph.id());
         new Schedules(parts.operations()).pauseGroup(tx, graph.id().value());
         var _ =
@@ -133,6 +137,8 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
 
     private void abandon(Transaction tx, CatalogChanges.Change change, CatalogEntry graph) {
         deleted.abandon(tx, graph);
+        tx.deleteRange(GraphBackup.keys(graph.id().value()));
+        Hibernation.abandon(tx, parts.store(), graph.id());
         new Schedules(parts.operations()).removeGroup(tx, graph.id().value());
         Webhook.all(tx, graph.tenant()).stream()
                 .filter(webhook -> webhook.graph().equals(Optional.of(graph.id().value())))
