@@ -35,6 +35,18 @@ export interface AddSource {
     replace?: boolean;
 }
 
+/** A backup in the archive location. */
+export interface ArchivedBackup {
+    id: string;
+    /** It has every commit before this time */
+    at: string;
+}
+
+/** Backups, newest first. */
+export interface ArchivedBackups {
+    backups: ArchivedBackup[];
+}
+
 /** A backup on the node's machine, and the newest transaction in it. */
 export interface Backup {
     folder: string;
@@ -690,6 +702,8 @@ export interface Graph {
     counts: Record<string, number>;
     freshness?: Freshness;
     lastOperation?: Operation;
+    /** Whether its rows are in the archive location, until the next request for them */
+    hibernated: boolean;
 }
 
 /** A page of graphs. */
@@ -999,6 +1013,24 @@ export interface MergeReview {
     message?: string;
     /** Why the branch is merged although a check fails */
     reason?: string;
+}
+
+/** A request to move a graph with its subgraphs. */
+export interface MoveGraph {
+    /** A name, or the id of any tenant's graph */
+    graph: string;
+    /** The name of a cell */
+    to: string;
+}
+
+/** What a move would do. */
+export interface MovePlan {
+    /** The graph and its subgraphs */
+    graphs: string[];
+    from: string;
+    to: string;
+    /** On disk, approximately */
+    bytes: number;
 }
 
 /** A request to give a table or a range to a group. It has exactly one of the two. */
@@ -1531,6 +1563,16 @@ export interface Restore {
     message?: string;
     /** Whether to write nothing and list the first 1,000 changes */
     preview?: boolean;
+}
+
+/** A request to create a graph from a backup. */
+export interface RestoreBackup {
+    /** The name at the time of the backup */
+    graph: string;
+    /** Its id. Default: the newest. */
+    backup?: string;
+    /** Of the new graph */
+    name: string;
 }
 
 /** The new retention of a graph. */

@@ -43,7 +43,7 @@ public record Custody(
             return this == COPYING || this == SEALED;
         }
 
-        boolean isOwner() {
+        public boolean isOwner() {
             return this == ACTIVE || isSending();
         }
 

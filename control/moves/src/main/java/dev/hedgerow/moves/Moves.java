@@ -177,18 +177,23 @@ public final class Moves {
      * backup must. Their rows are dropped later.
      *
      * @param graphs the root first
-     * @throws HedgerowException STALE_EPOCH if this cell has received them in that epoch or a later
-     *     one
+     * @param epoch nothing changes if this cell has received them in that or a later one
      */
-    public void disown(Transaction tx, List<String> graphs, long epoch, int owner) {
+    public void disown(
+            Transaction tx,
+            List<String> graphs,
+            long epoch,
+            int owner,
+            Consumer<String> beforeRelease) {
         String root = graphs.getFirst();
         if (custody(tx, root)
                 .filter(row ->
                         row.epoch() > epoch || (row.epoch() == epoch && !row.state().isSending()))
                 .isPresent()) {
-            throw MoveContext.stale(root, epoch);
+            return;
         }
         for (String graph : graphs) {
+            beforeRelease.accept(graph);
             context.cargo().release(tx, graph, owner);
             context.transfers().seal(tx, context.cargo().extent(graph));
             MoveContext.recordRoot(tx, graph, root);

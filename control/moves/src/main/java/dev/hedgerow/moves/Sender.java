@@ -132,7 +132,13 @@ final class Sender {
                 context.put(tx, row.graphs(), epoch, State.ACTIVE, row.peer(), reason);
             } else if (found.map(row -> row.epoch() < epoch && row.state() == State.ACTIVE)
                     .orElse(true)) {
-                context.put(tx, List.of(root), epoch, State.ACTIVE, context.cell(), reason);
+                context.put(
+                        tx,
+                        found.map(Custody::graphs).orElse(List.of(root)),
+                        epoch,
+                        State.ACTIVE,
+                        context.cell(),
+                        reason);
             }
             return status(tx, root, epoch);
         });

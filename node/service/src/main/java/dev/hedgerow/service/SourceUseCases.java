@@ -433,8 +433,7 @@ public final class SourceUseCases {
         Graph open = steered(principal, graph, AccessLevel.ADMINISTER);
         String id = open.id().value();
         String branch =
-                once.of(new GraphId(id))
-                        .execute(
+                once.execute(
                                 principal,
                                 key,
                                 "remove source " + id,

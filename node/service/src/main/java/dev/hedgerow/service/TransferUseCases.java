@@ -28,6 +28,7 @@ import dev.hedgerow.service.move.Chore;
 import dev.hedgerow.service.move.EraseCopy;
 import dev.hedgerow.service.move.GraphCargo;
 import dev.hedgerow.service.move.MoveGraph;
+import dev.hedgerow.service.move.RestoredCell;
 import dev.hedgerow.service.retention.Erase;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +52,7 @@ public final class TransferUseCases {
     private final GraphUseCases graphs;
     private final Egress.Archive archive;
     private final Moves moves;
+    private final RestoredCell restored;
     private final MoveGraph move;
     private final EraseCopy eraseCopy;
     private final Hibernation hibernation;
@@ -87,6 +89,7 @@ public final class TransferUseCases {
                         Moves.Settings.standard(data.toFile()::getUsableSpace),
                         parts.environment());
         link.serve(MOVES, moves::handle);
+        restored = new RestoredCell(parts, moves);
         hibernation = new Hibernation(parts);
         move = new MoveGraph(parts, moves, hibernation);
         eraseCopy = new EraseCopy(parts, moves, hibernation);
@@ -113,8 +116,9 @@ public final class TransferUseCases {
         return move;
     }
 
-    Moves moves() {
-        return moves;
+    /** Gives up the graphs that have moved since the backup from which this cell was restored. */
+    public void afterRestore() {
+        restored.reconcile();
     }
 
     List<OperationType<?>> operationTypes() {

@@ -124,6 +124,7 @@ public final class Node implements AutoCloseable {
                         environment);
         useCases = new UseCases(parts, configuration.quotas(), configuration.cell().grace());
         if (restoredDataFolder.isDue()) {
+            useCases.transfers().afterRestore();
             restoredDataFolder.complete();
         }
         startMaintenance();

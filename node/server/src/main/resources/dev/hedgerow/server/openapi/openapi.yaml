@@ -1924,6 +1924,19 @@ components:
         allowProtected: {type: boolean, description: "Whether it may commit to a protected main"}
         replace: {type: boolean, description: "Whether it replaces a source, and the rows of existing types"}
       additionalProperties: false
+    ArchivedBackup:
+      description: "A backup in the archive location."
+      type: object
+      required: [id, at]
+      properties:
+        id: {type: string}
+        at: {type: string, format: date-time, description: "It has every commit before this time"}
+    ArchivedBackups:
+      description: "Backups, newest first."
+      type: object
+      required: [backups]
+      properties:
+        backups: {type: array, items: {$ref: "#/components/schemas/ArchivedBackup"}}
     Backup:
       description: "A backup on the node's machine, and the newest transaction in it."
       type: object
@@ -2513,7 +2526,7 @@ components:
     Graph:
       description: "A graph with its default branch, row counts and last operation."
       type: object
-      required: [id, name, tenant, createdAt, schemaVersion, branch, commit, counts]
+      required: [id, name, tenant, createdAt, schemaVersion, branch, commit, counts, hibernated]
       properties:
         id: {type: string}
         name: {type: string}
@@ -2525,6 +2538,7 @@ components:
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
         freshness: {$ref: "#/components/schemas/Freshness"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
+        hibernated: {type: boolean, description: "Whether its rows are in the archive location, until the next request for them"}
     GraphPage:
       description: "A page of graphs."
       type: object
@@ -2796,6 +2810,23 @@ components:
         message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
         reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
       additionalProperties: false
+    MoveGraph:
+      description: "A request to move a graph with its subgraphs."
+      type: object
+      required: [graph, to]
+      properties:
+        graph: {type: string, description: "A name, or the id of any tenant's graph"}
+        to: {type: string, description: "The name of a cell"}
+      additionalProperties: false
+    MovePlan:
+      description: "What a move would do."
+      type: object
+      required: [graphs, from, to, bytes]
+      properties:
+        graphs: {type: array, items: {type: string}, description: "The graph and its subgraphs"}
+        from: {type: string}
+        to: {type: string}
+        bytes: {type: integer, description: "On disk, approximately"}
     MoveRange:
       description: "A request to give a table or a range to a group. It has exactly one of the two."
       type: object
@@ -3277,6 +3308,15 @@ components:
         ifHead: {type: string, description: "The restore is refused if the branch has another head"}
         message: {type: string, maxLength: 4096}
         preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
+      additionalProperties: false
+    RestoreBackup:
+      description: "A request to create a graph from a backup."
+      type: object
+      required: [graph, name]
+      properties:
+        graph: {type: string, description: "The name at the time of the backup"}
+        backup: {type: string, description: "Its id. Default: the newest."}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
       additionalProperties: false
     RetainGraph:
       description: "The new retention of a graph."

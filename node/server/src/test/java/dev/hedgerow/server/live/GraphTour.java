@@ -97,7 +97,7 @@ final class GraphTour {
                                 ? Map.of()
                                 : Map.of("Idempotency-Key", name.replaceAll("\\W", "")));
         assertThat(answer.status()).as("%s: %s", name, answer).isLessThan(500);
-        server.get(SHOP + "/operations")
+        server.get("/v1/operations?graph=shop")
                 .json()
                 .get("operations")
                 .forEach(each -> server.ended(each.get("id").asString()));
@@ -108,7 +108,7 @@ final class GraphTour {
     List<String> content(String graph) {
         return Stream.of(
                         "/commits",
-                        "/commits?branch=other",
+                        "/commits?on=other",
                         "/branches",
                         "/tags",
                         "/reviews",

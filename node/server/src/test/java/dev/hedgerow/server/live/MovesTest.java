@@ -16,11 +16,13 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.service.move.GraphCargo;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -185,7 +187,7 @@ final class MovesTest {
                                                 fleet.cell("east")
                                                         .get(
                                                                 SHOP
-                                                                        + "/changes?wait=30&after="
+                                                                        + "/feed?waitMs=20000&after="
                                                                         + head));
                             } while (!page.body().contains("later"));
                             return page;
@@ -313,5 +315,22 @@ final class MovesTest {
         }
         int written = writer.await();
         assertThat(towns(control, "shop").split(" ")).hasSize(written);
+    }
+
+    @Test
+    void restoredCellGivesUpAGraphThatHasMovedSinceItsBackup() throws IOException {
+        fleet.create("shop", "east");
+        fleet.create("kept", "east");
+        Path backup = folder.resolve("backup");
+        ok(fleet.cell("east").post("/v1/backup", Map.of("folder", backup.toString())));
+        move("shop", "west");
+        ok(query(control, "shop", "CREATE (:Town {code: 'later'})"));
+        fleet.stop("east");
+        Files.move(folder.resolve("east/data"), folder.resolve("lost"));
+        RestoredDataFolder.restore(backup, folder.resolve("east/data"), false);
+        Files.copy(folder.resolve("lost/token"), folder.resolve("east/data/token"));
+        fleet.start("east");
+        assertThat(towns(fleet.cell("east"), "shop")).isEqualTo("later shop");
+        assertThat(towns(fleet.cell("east"), "kept")).isEqualTo("kept");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.server.http.Route;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -577,10 +578,15 @@ class OpenapiLiveTest {
             server.ended(
                     recorded("hibernateGraph", server.post(graph + "/hibernate", null)).text("id"));
             recorded("wakeGraph", server.post(graph + "/wake", null));
-            server.addCell("far");
-            var move = Map.of("graph", "idle", "to", "far");
-            recorded("planMove", server.post("/v1/moves/plan", move));
-            server.ended(recorded("moveGraph", server.post("/v1/moves", move)).text("id"));
+            try (var control = new LiveServer(server.data().resolveSibling("fleet"))) {
+                control.towns("idle");
+                control.addCell("far");
+                var move = Map.of("graph", "idle", "to", "far");
+                recorded("planMove", control.post("/v1/moves/plan", move));
+                control.ended(recorded("moveGraph", control.post("/v1/moves", move)).text("id"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         private void removal() {

@@ -194,4 +194,10 @@ public record GraphCargo(ServiceDependencies parts) implements Cargo {
     public boolean mayDrop(int destination, Instant released) {
         return CellBackup.covers(parts.cells().link(), destination, released);
     }
+
+    /** Ends what a backup had in flight for a graph that this cell no longer owns. */
+    void cancelWork(Transaction tx, String graph) {
+        var _ = parts.operations().cancelAll(tx, target(graph), "graphs");
+        webhooks(tx, graph).forEach(each -> each.delete(tx));
+    }
 }
