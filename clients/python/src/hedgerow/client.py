@@ -75,7 +75,7 @@ class Client:
     ) -> Graph:
         """Creates a graph from a backup, by default the newest. ``name`` gives it another name."""
         body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
-        call = Call("POST", path("backups", "restore"), body=body, key=key or new_key())
+        call = Call("POST", path("restores"), body=body, key=key or new_key())
         return self.graph(self._transport.json(call)["name"])
 
     def undelete_graph(

@@ -255,6 +255,6 @@ public final class Graphs {
 
     /** Creates a graph from a backup. */
     public Graph restoreBackup(Graph.RestoreBackup request) {
-        return transport.post("/v1/backups/restore", request, null, Graph.class);
+        return transport.post("/v1/restores", request, null, Graph.class);
     }
 }

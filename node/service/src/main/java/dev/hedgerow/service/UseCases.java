@@ -1,6 +1,7 @@
 package dev.hedgerow.service;
 
 import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.egress.Egress;
@@ -8,6 +9,7 @@ import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.Queries;
@@ -74,7 +76,7 @@ public final class UseCases {
 
     public UseCases(ServiceDependencies parts, Quotas quotas, Duration registryGrace) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
-        authorizer = new Authorizer(parts.store(), parts.graphs(), sizes);
+        authorizer = new Authorizer(parts.store(), parts.graphs(), sizes, parts::registered);
         var once = new IdempotentExecutor(parts.store(), parts.environment());
         removeGraph = new RemoveGraph(parts);
         erase = Erase.of(parts);
@@ -282,6 +284,12 @@ public final class UseCases {
         /** Creates the dependencies. The use cases take the time from the store. */
         public ServiceDependencies {
             environment = environment.withTime(store::time);
+        }
+
+        private Optional<String> registered(GraphId graph) {
+            return store.transact(tx -> cells.placements().find(tx, graph))
+                    .filter(row -> row.state().isLive())
+                    .map(Placement::name);
         }
 
         public Events events() {

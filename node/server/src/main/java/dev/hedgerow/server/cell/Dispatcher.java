@@ -29,6 +29,7 @@ final class Dispatcher {
                     "/v1/cluster",
                     "/v1/ranges",
                     "/v1/backup",
+                    "/v1/restores",
                     "/v1/keys",
                     "/v1/tables",
                     "/v1/session",

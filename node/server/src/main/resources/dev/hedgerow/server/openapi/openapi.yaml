@@ -195,7 +195,7 @@ paths:
       responses:
         "200": {description: "The backups", content: {application/json: {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/backups/restore:
+  /v1/restores:
     post:
       tags: [graphs]
       operationId: restoreBackup

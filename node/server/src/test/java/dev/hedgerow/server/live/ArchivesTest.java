@@ -56,7 +56,7 @@ final class ArchivesTest {
     }
 
     private static Answer restore(LiveServer server, String name) {
-        return server.post("/v1/backups/restore", Map.of("graph", "shop", "name", name));
+        return server.post("/v1/restores", Map.of("graph", "shop", "name", name));
     }
 
     private List<Path> objects(String part) throws IOException {
@@ -232,7 +232,7 @@ final class ArchivesTest {
                     .isLessThan(second.get("bytes").asLong() * 3 / 4);
             assertThat(
                             ok(server.post(
-                                            "/v1/backups/restore",
+                                            "/v1/restores",
                                             Map.of(
                                                     "graph", "shop", "name", "old", "backup",
                                                     first)))
@@ -282,7 +282,7 @@ final class ArchivesTest {
                         seen.addAll(now);
                         return !now.isEmpty() && !now.contains(seen.first());
                     });
-            assertThat(server.gauge("hedgerow.backup.age.seconds")).isBetween(0.0, 300.0);
+            assertThat(server.gauge("hedgerow.backup.age.seconds")).isStrictlyBetween(0.0, 300.0);
         }
         List<String> flags = List.of("--archive-location", folder.resolve("archive").toString());
         TransferUseCases.fetch(

@@ -540,8 +540,8 @@ class IdempotencyTest {
         }
         put(
                 writes,
-                "POST /v1/backups/restore",
-                "/v1/backups/restore",
+                "POST /v1/restores",
+                "/v1/restores",
                 Map.of("graph", "idle", "name", "restored"),
                 Map.of("graph", "idle", "name", "other"));
         put(

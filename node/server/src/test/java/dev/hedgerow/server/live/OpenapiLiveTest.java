@@ -573,8 +573,7 @@ class OpenapiLiveTest {
             recorded("listBackups", server.get("/v1/backups?graph=idle"));
             recorded(
                     "restoreBackup",
-                    server.post(
-                            "/v1/backups/restore", Map.of("graph", "idle", "name", "restored")));
+                    server.post("/v1/restores", Map.of("graph", "idle", "name", "restored")));
             server.ended(
                     recorded("hibernateGraph", server.post(graph + "/hibernate", null)).text("id"));
             recorded("wakeGraph", server.post(graph + "/wake", null));

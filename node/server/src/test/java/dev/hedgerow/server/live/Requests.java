@@ -144,6 +144,6 @@ final class Requests {
         List.of("", "/plan")
                 .forEach(plan ->
                         bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
-        bodies.put("POST /v1/backups/restore", Map.of("graph", "none", "name", "made"));
+        bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Checks whether a caller can access a graph or a function. Every access to a graph passes through
@@ -34,10 +35,19 @@ public final class Authorizer {
     private static final int NAMES_LOOKED_AT = 500;
 
     private final Store store;
+    private final Function<GraphId, Optional<String>> elsewhere;
     private final Graphs graphs;
     private final GraphSizes sizes;
 
-    public Authorizer(Store store, Graphs graphs, GraphSizes sizes) {
+    /**
+     * @param elsewhere the names of graphs in other cells, as far as this one knows them
+     */
+    public Authorizer(
+            Store store,
+            Graphs graphs,
+            GraphSizes sizes,
+            Function<GraphId, Optional<String>> elsewhere) {
+        this.elsewhere = elsewhere;
         this.store = store;
         this.sizes = sizes;
         this.graphs = graphs;
@@ -282,7 +292,7 @@ public final class Authorizer {
 
     /** The name of a graph that the caller can access; empty if it was deleted. */
     public Optional<String> name(GraphId id) {
-        return graphs.find(id).map(CatalogEntry::name);
+        return graphs.find(id).map(CatalogEntry::name).or(() -> elsewhere.apply(id));
     }
 
     public HedgerowException missing(Principal principal, String nameOrId) {

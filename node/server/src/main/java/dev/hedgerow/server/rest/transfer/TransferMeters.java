@@ -34,7 +34,7 @@ public record TransferMeters(TransferUseCases transfers, MeterRegistry registry)
                 Figures::hibernated);
         gauge(
                 "hedgerow.backup.age.seconds",
-                "Since the last scheduled backup of this cell began; NaN without backup-interval",
+                "Since the last scheduled backup of this cell began; 0 without backup-interval",
                 each -> seconds(each.cellBackup()));
         gauge(
                 "hedgerow.graph.backup.age.seconds",
@@ -43,7 +43,7 @@ public record TransferMeters(TransferUseCases transfers, MeterRegistry registry)
     }
 
     private static double seconds(Optional<Duration> age) {
-        return age.map(each -> each.toMillis() / 1e3).orElse(Double.NaN);
+        return age.map(each -> each.toMillis() / 1e3).orElse(0.0);
     }
 
     private void counter(String name, String description, ToDoubleFunction<Figures> value) {

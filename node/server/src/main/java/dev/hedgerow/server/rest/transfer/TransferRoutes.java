@@ -23,7 +23,7 @@ public record TransferRoutes(RestContext context) {
                 Route.post("/v1/graphs/{graph}/wake", this::wake),
                 Route.post("/v1/graphs/{graph}/backup", this::backUp),
                 Route.get("/v1/backups", this::backups),
-                Route.post("/v1/backups/restore", this::restore));
+                Route.post("/v1/restores", this::restore));
     }
 
     private TransferUseCases transfers() {
