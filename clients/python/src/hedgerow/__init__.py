@@ -23,6 +23,7 @@ from .errors import (
 )
 from .graph import Graph
 from .models import (
+    Backup,
     Branch,
     Change,
     ChangedEntity,
@@ -33,10 +34,9 @@ from .models import (
     Diff,
     GraphInfo,
     GraphStorage,
-    MovePlan,
-    Backup,
     Import,
     MergePreview,
+    MovePlan,
     NodeChange,
     Release,
     Resolution,
@@ -57,6 +57,7 @@ from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
     "AccessError",
+    "Backup",
     "Branch",
     "CancelledError",
     "Change",
@@ -73,8 +74,6 @@ __all__ = [
     "Graph",
     "GraphInfo",
     "GraphStorage",
-    "MovePlan",
-    "Backup",
     "HedgerowError",
     "Hit",
     "Import",
@@ -83,6 +82,7 @@ __all__ = [
     "Lock",
     "MergeConflictError",
     "MergePreview",
+    "MovePlan",
     "Node",
     "NodeChange",
     "NodeError",

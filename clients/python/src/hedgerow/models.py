@@ -281,9 +281,7 @@ class MergePreview:
         return f"MergePreview({self})"
 
     def __str__(self) -> str:
-        conflicts = (
-            count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
-        )
+        conflicts = count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
         return f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}"
 
     def _repr_html_(self) -> str:
