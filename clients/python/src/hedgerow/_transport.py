@@ -10,6 +10,7 @@ import time
 import uuid
 import weakref
 import zipfile
+import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace
@@ -286,6 +287,10 @@ def pages(
     while left is None or left > 0:
         size = _PAGE if left is None else min(left, _PAGE)
         page = transport.json(Call("GET", address, {**query, "limit": size, "after": after}))
+        silent = {*page.get("silentCells", ()), *(each["cell"] for each in page.get("offline", ()))}
+        if silent:
+            message = f"The list of {name} is incomplete: no answer from {sorted(silent)}"
+            warnings.warn(message, RuntimeWarning, stacklevel=3)
         yield from page[name]
         after = page.get("next")
         left = None if left is None else left - len(page[name])

@@ -15,8 +15,9 @@ from ._address import find
 from ._frames import Frame, write_records
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
-from .automation import Task, Webhooks
+from .automation import Task, Webhooks, _body
 from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .fleet import Fleet
 from .graph import Graph, schema_text
 from .models import Backup, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
@@ -87,17 +88,21 @@ class Client:
         return self.graph(self._transport.json(call)["name"])
 
     def create_graph(
-        self, name: str, schema: str | os.PathLike[str] | None = None, *, key: str | None = None
-    ) -> Graph:
+        self, name: str, schema: str | os.PathLike[str] | None = None, *, tier: str | None = None, zone: str | None = None, cell: str | None = None, parent: str | None = None, key: str | None = None) -> Graph:
         """Creates a graph.
 
         Args:
             name: Its name.
             schema: The path of a ``.pg`` file, or a text in the schema language. Without it
                 the graph is open: it takes any labels and properties.
+            tier: In a fleet, the tier of its cell.
+            zone: A zone in which its cell has a node.
+            cell: Its cell.
+            parent: A graph with which it stays in one cell.
             key: The idempotency key.
         """
-        body = {"name": name, **({} if schema is None else schema_text(schema))}
+        where = _body(tier=tier, zone=zone, cell=cell, parent=parent)
+        body = {"name": name, "placement": where, **({} if schema is None else schema_text(schema))}
         self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
         return self.graph(name)
 
@@ -120,21 +125,21 @@ class Client:
         except NotFoundError:
             exists = False
         address = path("imports", new_key())
+        choices = {"graph": name} if exists else {}
         try:
             for table, data in frames.items():
                 with tempfile.TemporaryFile() as file:
                     write_records(table, data, file)
                     part = path("files", f"{table}.jsonl").removeprefix("/v1")
-                    self._transport.json(Call("PUT", address + part, content=file))
-            choices = {"graph": name} if exists else {}
-            proposal = self._transport.json(Call("POST", address + "/proposal", body=choices))
+                    self._transport.json(Call("PUT", address + part, choices, content=file))
+            proposal = self._transport.json(Call("POST", address + "/proposal", choices, body=choices))
             body = {"graph": name, "create": not exists, "message": message or "Import frames"}
-            call = Call("POST", address + "/load", body=body, key=new_key())
+            call = Call("POST", address + "/load", choices, body=body, key=new_key())
             loaded = await_written(call, self._transport, f"import {name}", progress)
             return build(Import, proposal | loaded)
         finally:
             with suppress(HedgerowError):
-                self._transport.json(Call("DELETE", address))
+                self._transport.json(Call("DELETE", address, choices))
 
     def load_dump(
         self, name: str, file: str | os.PathLike[str], *, key: str | None = None
@@ -165,7 +170,7 @@ class Client:
         Args:
             name: The actor of its commits.
             right: Each right includes those before it.
-            graphs: The only graphs that it sees. Default: all.
+            graphs: The only graphs that it sees, or patterns such as ``cust/*``. Default: all.
             branches: The prefix of the branches that it can write, such as ``agent/``.
             queries: Limits it to running these stored queries of its ``graphs``.
             valid: How long it is valid. Default: until it is revoked.
@@ -224,6 +229,11 @@ class Client:
     def sources(self) -> Sources:
         """The databases and directories that graphs are kept equal to."""
         return Sources(self._transport)
+
+    @property
+    def fleet(self) -> Fleet:
+        """Cells, tiers and tenants."""
+        return Fleet(self._transport)
 
     def operation(self, id: str) -> Operation:
         """An operation by its id."""

@@ -613,3 +613,93 @@ class Target:
     kind: str
     id: str
     name: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class CellMember:
+    """A node of a cell."""
+
+    instance: str
+    url: str
+    zone: str
+    volumes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """One store of a fleet. Only a new one has the ``token`` for its first node."""
+
+    name: str
+    number: int
+    state: Literal["joining", "ready", "cordoned", "removed"]
+    silent: bool
+    tier: str
+    members: tuple[CellMember, ...]
+    graphs: int
+    slots: int
+    stored_bytes: int
+    free_bytes: int
+    memory_bytes: int
+    token: str | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Tier:
+    """A class of cells, with the limits of the graphs in them."""
+
+    name: str
+    slots: int
+    graph_bytes: int | None = None
+    query_bytes: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Placement:
+    """The cell of a graph."""
+
+    graph: str
+    name: str
+    cell: str
+    tier: str
+    state: Literal["reserved", "active", "moving"]
+    epoch: int
+    route: tuple[str, ...]
+    parent: str | None = None
+    destination: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PlacementCandidate:
+    """A cell that was considered for a new graph. The lowest ``load`` wins."""
+
+    cell: str
+    graphs: int
+    free_bytes: int
+    load: float
+    refusal: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PlacementExplanation:
+    """Where a new graph would go."""
+
+    candidates: tuple[PlacementCandidate, ...]
+    chosen: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Transfer:
+    """So many graphs would move from one cell to another."""
+
+    source: str
+    destination: str
+    graphs: int
+
+
+@dataclass(frozen=True, slots=True)
+class Tenant:
+    """A namespace of graphs and tokens."""
+
+    name: str
+    graphs: int
+    token: str | None = field(default=None, repr=False)

@@ -18,6 +18,17 @@ await step("the fleet shows the range with its replicas", async () => {
     await checkAccessibility("cluster");
 });
 
+await step("the fleet shows its cells, and cordons one", async () => {
+    await api("POST", "/v1/cells", { name: "east" });
+    await page.goto(link("/fleet"));
+    const cells = page.getByRole("region", { name: "Cells" }).getByRole("row");
+    await cells.filter({ hasText: "east" }).getByText("joining").waitFor();
+    await cells.getByRole("button", { name: "Cordon" }).click();
+    await cells.getByRole("button", { name: "Uncordon" }).click();
+    await cells.getByText("ready").waitFor();
+    await checkAccessibility("cells");
+});
+
 await step("another member becomes the leader", async () => {
     await page.goto(link("/fleet"));
     const next = (await api("GET", "/v1/cluster")).members.find((each) => each.role === "voter");

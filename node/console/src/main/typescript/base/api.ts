@@ -135,9 +135,10 @@ export interface CellMember {
     volumes: string[];
 }
 
-/** All cells, by number. */
+/** All cells by number, and the graphs that are moving between them. */
 export interface Cells {
     cells: Cell[];
+    moves: Placement[];
 }
 
 /** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id. */
@@ -626,6 +627,11 @@ export interface FindRequest {
     limit?: number;
     /** `next` of the previous page */
     after?: Record<string, Json>;
+}
+
+/** What a drain or a rebalance would move. */
+export interface FleetPlan {
+    transfers: Transfer[];
 }
 
 /** A request to fork a graph. */
@@ -1499,6 +1505,12 @@ export interface Ranges {
     groups: Group[];
 }
 
+/** A request to compare registry, cells and volumes. */
+export interface Reconcile {
+    /** Whether to make the proposed repairs, which change only the registry */
+    apply?: boolean;
+}
+
 /** The commit that readers of a branch see. */
 export interface Release {
     graph: string;
@@ -2195,6 +2207,13 @@ export interface Token {
 export interface TokenPage {
     tokens: Token[];
     next?: string;
+}
+
+/** So many graphs would move from one cell to another. */
+export interface Transfer {
+    source: string;
+    destination: string;
+    graphs: number;
 }
 
 /** A request to undelete a graph. */

@@ -10,6 +10,7 @@ import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { last } from "./automation";
+import { CellsView } from "./cells";
 import { type Page as Next, bytes, useAction, usePages } from "./data";
 import { DataTable, More } from "./table";
 
@@ -20,7 +21,7 @@ const SILENT_MS = 5000;
 const REFRESH_MS = 2000;
 
 const tone = (state: string): Tone =>
-    (({ ready: "good", attached: "good", lost: "bad", failed: "bad", draining: "warn", cordoned: "warn" })[state] as
+    (({ ready: "good", attached: "good", lost: "bad", failed: "bad" })[state] as
         Tone | undefined) ?? "plain";
 
 function Transfer({ member, leader, onClose }: { member: Member; leader: Member | undefined; onClose: () => void }) {
@@ -189,7 +190,8 @@ export function FleetView() {
     const volumes = usePages<Next & { volumes: Volume[] }>(["volumes"], "/v1/volumes");
     return (
         <Page title="Fleet">
-            <h2>Cluster</h2>
+            <CellsView />
+<h2>Cluster</h2>
             <Members />
             <h2>Instances</h2>
             <Loaded of={instances} lines={2}>

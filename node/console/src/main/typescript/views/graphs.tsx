@@ -130,7 +130,8 @@ export function GraphsView() {
     const [sort, setSort] = useState<GraphOrder>("attention");
     const [filter, setFilter] = useState("");
     const graphs = useSortedGraphs(sort, filter.trim());
-    const isEmpty = filter === "" && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
+    const silent = new Set(graphs.data?.pages.flatMap((page) => page.silentCells ?? page.offline?.map((each) => each.cell) ?? []));
+const isEmpty = filter === "" && silent.size === 0 && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
     return (
         <Page
             title="Graphs"
@@ -156,7 +157,8 @@ export function GraphsView() {
                 )
             }
         >
-            <Loaded of={graphs}>
+            {silent.size > 0 && <p role="status">Graphs are missing here: no answer from the cells {[...silent].join(", ")}.</p>}
+<Loaded of={graphs}>
                 {({ pages }) =>
                     isEmpty ? (
                         <>

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hedgerow.cli.admin.BackupCommands;
 import dev.hedgerow.cli.admin.CellCommands;
 import dev.hedgerow.cli.admin.ClusterCommands;
+import dev.hedgerow.cli.admin.FleetCommands;
 import dev.hedgerow.cli.admin.InstanceCommands;
 import dev.hedgerow.cli.admin.LauncherCommands;
 import dev.hedgerow.cli.admin.PlacementCommands;
@@ -111,6 +112,7 @@ final class CommandTree {
             case "diff", "load", "log", "mutate", "node", "update" -> new RowCommands(session);
             case "doctor" -> new DoctorCommands(session);
             case "find", "queries", "query", "shell" -> new QueryCommands(session);
+            case "fleet" -> new FleetCommands(session);
             case "freshness", "warm" -> new FreshnessCommands(session);
             case "gq" -> new GqCommands(session);
             case "graph" -> new GraphCommands(session);

@@ -3,6 +3,7 @@ package dev.hedgerow.client;
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.Cell.Placement;
 import dev.hedgerow.api.Instance;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
@@ -59,9 +60,38 @@ public final class Fleet {
         return transport.post(path(cell) + "/uncordon", null, null, Cell.class);
     }
 
-    /** Fails with {@code wrong_state} while the cell has graphs. */
-    public Cell removeCell(String cell) {
-        return transport.delete(path(cell), null, Cell.class);
+    /**
+     * Fails with {@code wrong_state} while the cell has graphs.
+     *
+     * @param isLost gives up the graphs of a silent cell
+     */
+    public Cell removeCell(String cell, boolean isLost) {
+        return transport.delete(path(cell) + "?lost=" + isLost, null, Cell.class);
+    }
+
+    /** What {@link #rebalance}, or the {@link #drain} of a cell, would move. */
+    public Cell.Plan plan(Optional<String> drain) {
+        return transport.get(
+                Paths.of("/v1/fleet/plan").with("drain", drain).toString(), Cell.Plan.class);
+    }
+
+    /** Cordons a cell, and starts to move its graphs to the others of its tier. */
+    public Operation drain(String cell) {
+        return transport.post(path(cell) + "/drain", null, null, Operation.class);
+    }
+
+    /** Starts to even out the cells of each tier. */
+    public Operation rebalance() {
+        return transport.post("/v1/fleet/rebalance", null, null, Operation.class);
+    }
+
+    /** Starts to compare registry, cells and volumes. */
+    public Operation reconcile(boolean apply) {
+        return transport.post(
+                "/v1/fleet/reconcile",
+                new Cell.Reconcile(Optional.of(apply)),
+                null,
+                Operation.class);
     }
 
     private static String path(String cell) {

@@ -101,6 +101,7 @@ final class PlacementRows {
                 .filter(_ -> !names(row).isEmpty())
                 .ifPresent(parent -> keys.add(Rows.SPACE.key("subgraph", parent.value(), id)));
         cells(row).forEach(cell -> keys.add(Rows.SPACE.key("cell-graph", cell, id)));
+        row.destination().ifPresent(_ -> keys.add(Rows.SPACE.key("moving", id)));
         row.claim().ifPresent(_ -> keys.add(Rows.SPACE.key("claimed", id)));
         if (row.state() == Placement.State.DELETED) {
             keys.add(Rows.SPACE.key("deleted", row.tenant(), row.name(), id));

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 public final class Placements {
     static final int NAMED_MAX = 10;
+    private static final int BATCH = 500;
     private final CellRegistry cells;
     private final Allocator allocator;
     private final Limits limits;
@@ -70,6 +71,11 @@ public final class Placements {
     /** The graphs that a cell stores or receives, by id. */
     public Stream<Placement> in(Reader reader, int cell) {
         return PlacementRows.indexed(reader, Rows.below("cell-graph", cell));
+    }
+
+    /** The graphs between {@link #beginMove} and {@link #endMove}. */
+    public Stream<Placement> moving(Reader reader) {
+        return PlacementRows.indexed(reader, Rows.below("moving"));
     }
 
     /** The tenant's graphs after a name, by name. */
@@ -404,5 +410,110 @@ public final class Placements {
                 PlacementRows.put(
                         tx, row.at(cell, State.ACTIVE, epoch, Optional.empty(), clock.millis())));
         return true;
+    }
+
+    /**
+     * A graph as the catalog of a cell has it.
+     *
+     * @param epoch of the last move that the cell knows
+     */
+    public record Copy(Intent entry, int cell, long epoch) {
+        /** The registry can be ahead in epochs, by moves that never reached the cell. */
+        public boolean matches(Placement row) {
+            return row.cell() == cell
+                    && row.state() == entry.state()
+                    && row.name().equals(entry.name())
+                    && row.epoch() >= epoch;
+        }
+    }
+
+    /**
+     * Registers a graph as its cell has it, whatever quotas and slots say.
+     *
+     * @param seen its row when it was compared
+     * @throws HedgerowException PRECONDITION_FAILED if the row has changed; ALREADY_EXISTS if
+     *     another graph has the name
+     */
+    public Placement adopt(Transaction tx, Optional<Placement> seen, Copy copy) {
+        Intent entry = copy.entry();
+        requireUnchanged(tx, entry.graph(), seen);
+        if (entry.state().isLive()) {
+            requireFree(tx, entry);
+        }
+        Placement row =
+                seen.orElseGet(() ->
+                        new Placement(
+                                entry.graph(),
+                                entry.tenant(),
+                                entry.actor(),
+                                entry.name(),
+                                Optional.empty(),
+                                copy.cell(),
+                                entry.state(),
+                                0,
+                                Optional.empty(),
+                                Optional.empty(),
+                                0));
+        long now = clock.millis();
+        return PlacementRows.put(
+                tx,
+                row.with(entry.state(), entry.name(), Optional.empty(), now)
+                        .at(
+                                copy.cell(),
+                                entry.state(),
+                                Math.max(row.epoch(), copy.epoch()),
+                                Optional.empty(),
+                                now));
+    }
+
+    /**
+     * Frees name and slot of a graph that no cell has. If it turns up, {@link #adopt} takes it
+     * back.
+     */
+    public Placement forget(Transaction tx, Placement seen) {
+        requireUnchanged(tx, seen.graph(), Optional.of(seen));
+        long now = clock.millis();
+        return PlacementRows.put(
+                tx,
+                seen.with(State.PURGED, seen.name(), Optional.empty(), now)
+                        .at(seen.cell(), State.PURGED, seen.epoch(), Optional.empty(), now));
+    }
+
+    private void requireUnchanged(Reader reader, GraphId graph, Optional<Placement> seen) {
+        if (!find(reader, graph).equals(seen)) {
+            throw HedgerowException.of(
+                    Failure.PRECONDITION_FAILED,
+                    "The placement of %s has changed meanwhile; compare again".formatted(graph));
+        }
+    }
+
+    /**
+     * Forgets some graphs of a cell that is lost for good, and ends moves to it. Returns whether
+     * there were any.
+     *
+     * @throws HedgerowException WRONG_STATE unless the cell is silent
+     */
+    public boolean abandon(Transaction tx, Cell cell) {
+        if (!cells.status(tx, cell).isSilent()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The cell '%s' is not silent, so it is not lost: drain it"
+                            .formatted(cell.name()));
+        }
+        List<Placement> rows = in(tx, cell.number()).limit(BATCH).toList();
+        for (Placement row : rows) {
+            var _ =
+                    row.cell() == cell.number()
+                            ? forget(tx, row)
+                            : PlacementRows.put(
+                                    tx,
+                                    row.at(
+                                            row.cell(),
+                                            State.ACTIVE,
+                                            row.epoch(),
+                                            Optional.empty(),
+                                            clock.millis()));
+        }
+        return !rows.isEmpty();
     }
 }

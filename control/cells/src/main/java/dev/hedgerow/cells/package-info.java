@@ -18,6 +18,7 @@
  * ("cell-graph", cell, graph)       index: graphs that the cell stores or receives
  * ("subgraph", parent, graph)       index
  * ("claimed", graph)                index: changes in doubt
+ * ("moving", graph)                 index
  * ("former", tenant, name)          the cell in which the name was last given up
  * ("slots", cell)                   counter: graphs without a parent
  * ("graphs", tenant [, actor])      counters for quotas

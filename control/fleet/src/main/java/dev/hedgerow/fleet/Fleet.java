@@ -13,6 +13,7 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -229,5 +230,23 @@ public final class Fleet implements AutoCloseable {
     @Override
     public void close() {
         volumeLifecycle.close();
+    }
+
+    /**
+     * Compares the rows with the manifests of the volumes that this process has attached, and finds
+     * instances with several.
+     */
+    public List<String> discrepancies() {
+        var found = new ArrayList<>(volumeLifecycle.discrepancies());
+        for (Instance instance : instances(Page.Request.first(Page.Request.LIMIT_MAX)).items()) {
+            if (volumesOf(instance.id()) instanceof InstanceVolumes.Several several) {
+                found.add(
+                        "The instance %s has several volumes: %s"
+                                .formatted(
+                                        instance.id(),
+                                        several.all().stream().map(Volume::id).toList()));
+            }
+        }
+        return found;
     }
 }

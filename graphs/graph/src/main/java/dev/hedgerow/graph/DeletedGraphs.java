@@ -162,6 +162,25 @@ public final class DeletedGraphs {
         });
     }
 
+    /** A graph whose rows this store has. */
+    public record Stored(CatalogEntry entry, boolean isDeleted) {}
+
+    /**
+     * The graphs of all tenants that exist or can be undeleted, ordered by id, after the given one.
+     */
+    public Stream<Stored> stored(Reader reader, String after) {
+        KeyRange rest =
+                KeyRange.below(GraphKeys.GRAPH, Tuple.of("graph"))
+                        .after(GraphKeys.GRAPH.key("graph", after));
+        return StreamSupport.stream(reader.stream(rest).spliterator(), false)
+                .map(row ->
+                        new Stored(
+                                Graphs.decode(
+                                        new GraphId(row.key().tuple().string(1)), row.tuple()),
+                                !row.tuple().isNull(4)))
+                .filter(each -> !each.isDeleted() || find(reader, each.entry()).isPresent());
+    }
+
     /** Whether the graph exists or was deleted here, and has not moved away. */
     public boolean isOwned(Reader reader, GraphId id) {
         return reader.get(Graphs.graphKey(id))

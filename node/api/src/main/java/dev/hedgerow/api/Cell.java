@@ -36,8 +36,8 @@ public record Cell(
     @SchemaName("CellMember")
     public record Member(String instance, String url, String zone, List<String> volumes) {}
 
-    /** All cells, by number. */
-    public record Cells(List<Cell> cells) {}
+    /** All cells by number, and the graphs that are moving between them. */
+    public record Cells(List<Cell> cells, List<Placement> moves) {}
 
     /**
      * A request to add a cell.
@@ -122,4 +122,18 @@ public record Cell(
     @SchemaName("PlacementCandidate")
     public record Candidate(
             String cell, long graphs, long freeBytes, double load, Optional<String> refusal) {}
+
+    /** What a drain or a rebalance would move. */
+    @SchemaName("FleetPlan")
+    public record Plan(List<Transfer> transfers) {}
+
+    /** So many graphs would move from one cell to another. */
+    public record Transfer(String source, String destination, long graphs) {}
+
+    /**
+     * A request to compare registry, cells and volumes.
+     *
+     * @param apply whether to make the proposed repairs, which change only the registry
+     */
+    public record Reconcile(Optional<Boolean> apply) {}
 }

@@ -75,7 +75,7 @@ public final class ClusterUseCases {
 
     /** Ends a rolling upgrade. See {@link Cluster#upgrade}. */
     public Members upgrade(Principal principal) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "upgrade the cluster");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "upgrade the cluster");
         cluster().upgrade();
         LOG.log(Level.INFO, "format {0} activated by {1}", cluster().format(), principal.actor());
         return shown(cluster().members());
@@ -83,7 +83,7 @@ public final class ClusterUseCases {
 
     /** See {@link Cluster#rotateKey}. */
     public long rotateKey(Principal principal, String node) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "rotate keys of members");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "rotate keys of members");
         long generation = cluster().rotateKey(new InstanceId(node));
         LOG.log(Level.INFO, "key of {0} rotated by {1}", node, principal.actor());
         return generation;

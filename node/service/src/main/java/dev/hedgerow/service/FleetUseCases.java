@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.cells.Balancer;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.CellRegistry;
@@ -12,12 +13,21 @@ import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Router;
 import dev.hedgerow.cells.Tier;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.automation.EventRelay;
+import dev.hedgerow.service.cell.FleetMigration;
 import dev.hedgerow.service.cell.LocalCatalog;
+import dev.hedgerow.service.cell.Maintainer;
+import dev.hedgerow.service.cell.Relocation;
+import dev.hedgerow.service.job.ApplySchemaToGraphs;
+import dev.hedgerow.service.move.MoveGraph;
 import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -25,7 +35,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Cells, tiers and placements. What changes or lists cells and tiers runs in the control cell. */
@@ -37,8 +49,19 @@ public final class FleetUseCases {
     private final IdempotentExecutor once;
     private final Cells cells;
     private final Router router;
+    private final Relocation drain;
+    private final Relocation rebalance;
+    private final Maintainer maintainer;
+    private final List<OperationType<?>> types;
 
-    FleetUseCases(ServiceDependencies parts, Authorizer authorizer, IdempotentExecutor once) {
+    FleetUseCases(
+            ServiceDependencies parts,
+            Authorizer authorizer,
+            IdempotentExecutor once,
+            Supplier<MoveGraph> move) {
+        this.drain = new Relocation(parts, move, "drain-cell");
+        this.rebalance = new Relocation(parts, move, "rebalance");
+        this.maintainer = new Maintainer(parts);
         this.parts = parts;
         this.authorizer = authorizer;
         this.once = once;
@@ -48,6 +71,18 @@ public final class FleetUseCases {
                         cells,
                         new LocalCatalog(parts.store(), parts.graphs()),
                         parts.environment().clock());
+        this.types =
+                List.of(
+                        drain,
+                        rebalance,
+                        maintainer,
+                        new FleetMigration(
+                                parts, new ApplySchemaToGraphs(parts.store(), parts.graphs())),
+                        new EventRelay(parts).serve());
+    }
+
+    List<OperationType<?>> operationTypes() {
+        return types;
     }
 
     /** For servers that forward requests. The cell that answers authorizes them. */
@@ -108,6 +143,7 @@ public final class FleetUseCases {
                             token.set(Optional.of(cells.membership().invite(tx, cell)));
                             return cell.number();
                         });
+        maintainer.schedule();
         return details(result, result.replayed() ? Optional.empty() : token.get());
     }
 
@@ -122,8 +158,23 @@ public final class FleetUseCases {
                 Optional.empty());
     }
 
-    /** Fails like {@link CellRegistry#remove}. */
-    public CellDetails removeCell(Principal principal, String name, Optional<String> key) {
+    /**
+     * Fails like {@link CellRegistry#remove}.
+     *
+     * @param isLost gives up the graphs of a silent cell
+     */
+    public CellDetails removeCell(
+            Principal principal, String name, boolean isLost, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the fleet");
+        boolean hasGraphs =
+                isLost && once.previousResult(principal, key, "remove the cell " + name).isEmpty();
+        while (hasGraphs) {
+            hasGraphs =
+                    parts.store()
+                            .transact(tx ->
+                                    cells.placements()
+                                            .abandon(tx, cells.registry().require(tx, name)));
+        }
         var result =
                 change(
                         principal,
@@ -160,6 +211,66 @@ public final class FleetUseCases {
 
     private void announce() {
         cells.membership().announce(status -> !status.isSilent());
+    }
+
+    /** What a rebalance, or the drain of a cell, would move now. */
+    public List<Balancer.Transfer> plan(Principal principal, Optional<String> drained) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "plan moves");
+        return read(now -> drain.plan(now, new Relocation.Request(drained)));
+    }
+
+    /**
+     * Cordons a cell, and starts to move its graphs away.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException NO_CAPACITY, and then nothing changes
+     */
+    public OperationId drain(Principal principal, String cell, Optional<String> key) {
+        var request = new Relocation.Request(Optional.of(cell));
+        return start(
+                principal,
+                key,
+                drain,
+                request,
+                tx -> {
+                    var _ = drain.plan(tx.snapshot(), request);
+                    var _ = cells.registry().cordon(tx, cell, true);
+                });
+    }
+
+    public OperationId rebalance(Principal principal, Optional<String> key) {
+        return start(principal, key, rebalance, new Relocation.Request(Optional.empty()), _ -> {});
+    }
+
+    /** Starts to compare registry, cells and volumes. This also resumes the hourly comparison. */
+    public OperationId reconcile(Principal principal, boolean apply, Optional<String> key) {
+        OperationId started =
+                start(principal, key, maintainer, new Maintainer.Request(apply), _ -> {});
+        maintainer.schedule();
+        return started;
+    }
+
+    /** The differences that the last comparison has left; 0 outside the control cell. */
+    public long findings() {
+        return maintainer.findings();
+    }
+
+    private <Q> OperationId start(
+            Principal principal,
+            Optional<String> key,
+            OperationType<Q> type,
+            Q request,
+            Consumer<Transaction> before) {
+        Function<Transaction, Object> enqueue =
+                tx -> {
+                    before.accept(tx);
+                    return parts.operations()
+                            .enqueue(
+                                    tx,
+                                    type,
+                                    request,
+                                    Origin.of(principal.actor(), principal.tenant()));
+                };
+        return new OperationId(change(principal, key, type.kind() + " " + request, enqueue).text());
     }
 
     /** Tenants choose among them, so every token for a whole tenant can list them. */
@@ -205,7 +316,16 @@ public final class FleetUseCases {
 
     /** Runs in the control cell. */
     public PlacementDetails locate(Principal principal, String graph) {
-        Placement row = placement(principal, graph);
+        return details(placement(principal, graph));
+    }
+
+    /** The first graphs that are moving, of all tenants. */
+    public List<PlacementDetails> moving(Principal principal) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list moves");
+        return read(now -> cells.placements().moving(now).limit(PAGE).map(this::details).toList());
+    }
+
+    private PlacementDetails details(Placement row) {
         CellRegistry registry = cells.registry();
         return read(now ->
                 new PlacementDetails(

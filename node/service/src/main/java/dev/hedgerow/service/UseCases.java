@@ -66,7 +66,6 @@ public final class UseCases {
     private final FleetUseCases fleet;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
-    private final ApplySchemaToGraphs applySchemaToGraphs;
 
     private final Authorizer authorizer;
     private final Promotions promotions;
@@ -82,11 +81,11 @@ public final class UseCases {
         erase = Erase.of(parts);
         compactGraph = new CompactGraph(parts.store(), parts.graphs());
         deletion = new GraphDeletion(parts, removeGraph, erase);
-        fleet = new FleetUseCases(parts, authorizer, once);
+        fleet = new FleetUseCases(parts, authorizer, once, () -> transfers().moveGraph());
         var unfinished = new UnfinishedChange(parts.operations());
         applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
         changeRule = new ChangeRule(parts.graphs(), parts.operations(), authorizer, applySchema);
-        applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
+        var applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
         graphs = new GraphUseCases(parts, authorizer, once, deletion);
         schemas =
                 new SchemaUseCases(
@@ -133,20 +132,20 @@ public final class UseCases {
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
-        return Stream.concat(
-                        transfers.operationTypes().stream(),
-                        Stream.<OperationType<?>>of(
-                                promotions,
-                                automation.delivery(),
-                                sources.operationType(),
-                                removeGraph,
-                                exports.operationType(),
-                                applySchema,
-                                changeRule,
-                                applySchemaToGraphs,
-                                erase,
-                                compactGraph,
-                                deletion))
+        List<OperationType<?>> own =
+                List.of(
+                        promotions,
+                        automation.delivery(),
+                        sources.operationType(),
+                        removeGraph,
+                        exports.operationType(),
+                        applySchema,
+                        changeRule,
+                        erase,
+                        compactGraph,
+                        deletion);
+        return Stream.of(own, transfers.operationTypes(), fleet.operationTypes())
+                .flatMap(List::stream)
                 .toList();
     }
 

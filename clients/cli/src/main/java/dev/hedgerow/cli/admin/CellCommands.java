@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cell;
+import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -40,7 +41,7 @@ public final class CellCommands {
     @Command(name = "list", description = "List the cells with their load")
     int list() {
         List<Cell> cells = session.node().fleet().cells();
-        return session.answer(new Cell.Cells(cells), _ -> table(cells).print(session.terminal()));
+        return session.answer(cells, _ -> table(cells).print(session.terminal()));
     }
 
     public static Table table(List<Cell> cells) {
@@ -84,9 +85,26 @@ public final class CellCommands {
         return changed(session.node().fleet().uncordon(name));
     }
 
+    @Command(
+            name = "drain",
+            description = "Cordon a cell, and move its graphs to the others of its tier")
+    int drain(
+            @Parameters(paramLabel = "CELL") String name,
+            @Option(names = "--dry-run", description = FleetCommands.DRY_RUN) boolean dryRun) {
+        return dryRun
+                ? FleetCommands.plan(session, Optional.of(name))
+                : OperationCommands.watch(session, session.node().fleet().drain(name).id());
+    }
+
     @Command(name = "remove", description = "Remove a cell without graphs permanently")
-    int remove(@Parameters(paramLabel = "CELL") String name) {
-        return changed(session.node().fleet().removeCell(name));
+    int remove(
+            @Parameters(paramLabel = "CELL") String name,
+            @Option(
+                            names = "--lost",
+                            description =
+                                    "It is silent and will not return: give up its graphs, and free their names")
+                    boolean lost) {
+        return changed(session.node().fleet().removeCell(name, lost));
     }
 
     private int changed(Cell cell) {

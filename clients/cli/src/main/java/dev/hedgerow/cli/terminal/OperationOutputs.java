@@ -17,6 +17,11 @@ public final class OperationOutputs {
                         : JsonOutput.MAPPER.valueToTree(operation.output());
         if (output != null && operation.kind().equals("erase")) {
             printErasure(terminal, output);
+        } else if (output != null && output.has("findings")) {
+            printFindings(terminal, output);
+        } else if (output != null && output.path("moved").isNumber()) {
+            terminal.out()
+                    .println("Moved " + TextFormat.plural(output.path("moved").asLong(), "graph"));
         } else if (output != null && operation.kind().equals("export")) {
             terminal.out()
                     .printf(
@@ -80,5 +85,31 @@ public final class OperationOutputs {
                                                         .formatted(
                                                                 copy.path("kind").asString(),
                                                                 copy.path("detail").asString()))));
+    }
+
+    private static void printFindings(Terminal terminal, JsonNode report) {
+        for (JsonNode finding : report.path("findings")) {
+            terminal.out()
+                    .printf(
+                            "%s: %s%n",
+                            finding.path("subject").asString(),
+                            TextFormat.plain(finding.path("problem").asString()));
+            finding.path("repair")
+                    .stringValueOpt()
+                    .ifPresent(repair ->
+                            terminal.out()
+                                    .printf(
+                                            "  %s %s%n",
+                                            finding.path("applied").asBoolean()
+                                                    ? "done:"
+                                                    : "--apply would",
+                                            repair));
+        }
+        terminal.out()
+                .printf(
+                        "Compared %s: %s, %d deferred%n",
+                        TextFormat.plural(report.path("graphs").asLong(), "graph"),
+                        TextFormat.plural(report.path("open").asLong(), "open finding"),
+                        report.path("deferred").asLong());
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.fleet.decide;
 import dev.hedgerow.fleet.Attachment;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.Volume;
+import dev.hedgerow.fleet.VolumeDescription;
 import dev.hedgerow.fleet.VolumeProvider;
 import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.fleet.VolumeSpec;
@@ -18,6 +19,7 @@ import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -202,6 +204,24 @@ public final class VolumeLifecycle {
     /** The volume, if this process has attached it. */
     Optional<Attachment> here(VolumeId id) {
         return Optional.ofNullable(here.get(id));
+    }
+
+    public List<String> discrepancies() {
+        var found = new ArrayList<String>();
+        for (VolumeId id : here()) {
+            Volume row = store.transact(tx -> VolumeRows.require(tx, id));
+            try {
+                VolumeDescription disk = provider.describe(id);
+                if (disk.epoch() != row.epoch() || !disk.instance().equals(row.instance())) {
+                    found.add(
+                            "The manifest of %s has the epoch %d, and its row %d: restart its node"
+                                    .formatted(id, disk.epoch(), row.epoch()));
+                }
+            } catch (HedgerowException e) {
+                found.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return found;
     }
 
     public List<VolumeId> here() {

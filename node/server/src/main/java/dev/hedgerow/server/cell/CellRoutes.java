@@ -7,6 +7,7 @@ import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Tier;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.ResponseFormats;
@@ -34,6 +35,10 @@ public final class CellRoutes {
                 Route.delete("/v1/cells/{cell}", this::remove),
                 Route.post("/v1/cells/{cell}/cordon", call -> cordon(call, true)),
                 Route.post("/v1/cells/{cell}/uncordon", call -> cordon(call, false)),
+                Route.post("/v1/cells/{cell}/drain", this::drain),
+                Route.get("/v1/fleet/plan", this::plan),
+                Route.post("/v1/fleet/rebalance", this::rebalance),
+                Route.post("/v1/fleet/reconcile", this::reconcile),
                 Route.get("/v1/tiers", this::tiers),
                 Route.put("/v1/tiers/{tier}", this::putTier),
                 Route.get("/v1/placements/{graph}", this::placement),
@@ -54,9 +59,11 @@ public final class CellRoutes {
     }
 
     private Reply list(Call call) {
+        Principal principal = reader(call);
         return Reply.ok(
                 new Cell.Cells(
-                        fleet().cells(reader(call)).stream().map(CellRoutes::view).toList()));
+                        fleet().cells(principal).stream().map(CellRoutes::view).toList(),
+                        fleet().moving(principal).stream().map(CellRoutes::view).toList()));
     }
 
     private Reply create(Call call) {
@@ -74,7 +81,12 @@ public final class CellRoutes {
 
     private Reply remove(Call call) {
         return Reply.ok(
-                view(fleet().removeCell(operator(call), call.parameter("cell"), call.key())));
+                view(
+                        fleet().removeCell(
+                                        context.caller(call.allowQueryParameters("lost")),
+                                        call.parameter("cell"),
+                                        RestContext.flag(call, "lost"),
+                                        call.key())));
     }
 
     private Reply cordon(Call call, boolean isCordoned) {
@@ -82,6 +94,49 @@ public final class CellRoutes {
         call.requireNoFields();
         return Reply.ok(
                 view(fleet().cordon(principal, call.parameter("cell"), isCordoned, call.key())));
+    }
+
+    private Reply plan(Call call) {
+        var plan =
+                fleet().plan(
+                                context.caller(call.allowQueryParameters("drain")),
+                                call.given("drain"));
+        return Reply.ok(
+                new Cell.Plan(
+                        plan.stream()
+                                .map(each ->
+                                        new Cell.Transfer(
+                                                each.from().name(),
+                                                each.to().name(),
+                                                each.graphs()))
+                                .toList()));
+    }
+
+    private Reply drain(Call call) {
+        Principal principal = operator(call);
+        call.requireNoFields();
+        return started(principal, fleet().drain(principal, call.parameter("cell"), call.key()));
+    }
+
+    private Reply rebalance(Call call) {
+        Principal principal = operator(call);
+        call.requireNoFields();
+        return started(principal, fleet().rebalance(principal, call.key()));
+    }
+
+    private Reply reconcile(Call call) {
+        Principal principal = operator(call);
+        return started(
+                principal,
+                fleet().reconcile(
+                                principal,
+                                call.body(Cell.Reconcile.class).apply().orElse(false),
+                                call.key()));
+    }
+
+    private Reply started(Principal principal, OperationId id) {
+        return Reply.json(
+                202, OperationViews.seen(context.useCases().operations().show(principal, id)));
     }
 
     private Reply tiers(Call call) {
@@ -103,23 +158,24 @@ public final class CellRoutes {
     }
 
     private Reply placement(Call call) {
-        FleetUseCases.PlacementDetails details =
-                fleet().locate(reader(call), RestContext.graph(call));
+        return Reply.ok(view(fleet().locate(reader(call), RestContext.graph(call))));
+    }
+
+    private static Cell.Placement view(FleetUseCases.PlacementDetails details) {
         Placement row = details.placement();
         CellStatus status = details.cell();
-        return Reply.ok(
-                new Cell.Placement(
-                        row.graph().value(),
-                        row.name(),
-                        row.actor(),
-                        row.tenant(),
-                        status.cell().name(),
-                        status.tier().name(),
-                        row.parent().map(GraphId::value),
-                        ResponseFormats.word(row.state()),
-                        details.destination(),
-                        row.epoch(),
-                        status.report().members().stream().map(member -> member.url()).toList()));
+        return new Cell.Placement(
+                row.graph().value(),
+                row.name(),
+                row.actor(),
+                row.tenant(),
+                status.cell().name(),
+                status.tier().name(),
+                row.parent().map(GraphId::value),
+                ResponseFormats.word(row.state()),
+                details.destination(),
+                row.epoch(),
+                status.report().members().stream().map(member -> member.url()).toList());
     }
 
     private Reply explain(Call call) {

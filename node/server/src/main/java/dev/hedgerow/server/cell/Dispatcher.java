@@ -72,9 +72,7 @@ final class Dispatcher {
             case "GET /v1/sources" ->
                     ofGraph(visit, () -> lists.complete(visit, "sources", "graph"));
             case "GET /v1/events" ->
-                    call.query("graph")
-                            .map(names -> together(visit, List.of(names.split(",", -1))))
-                            .orElseGet(() -> lists.operationEvents(visit));
+                    visit.hops() > 0 ? ofGraph(visit, visit::here) : lists.events(visit);
             case "POST /v1/schema/plan" -> lists.schemaPlans(visit);
             case "POST /v1/operations" ->
                     together(
@@ -103,7 +101,9 @@ final class Dispatcher {
             return ofGraph(visit, visit::here);
         }
         if (path.startsWith("/v1/operations/{operation}")) {
-            int cell = new OperationId(visit.call().parameter("operation")).cell();
+            int cell =
+                    new OperationId(visit.call().allowQueryParameters().parameter("operation"))
+                            .cell();
             return fleet.link()
                             .topology()
                             .peer(cell)
@@ -173,7 +173,7 @@ final class Dispatcher {
                         .orElse(found.former()));
     }
 
-    /** One transaction, or one watch, needs its graphs in one store. */
+    /** One transaction needs its graphs in one store. */
     private Reply together(Visit visit, List<String> graphs) {
         if (graphs.stream().distinct().count() > 1
                 && graphs.stream()

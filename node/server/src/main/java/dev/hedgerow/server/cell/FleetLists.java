@@ -15,6 +15,7 @@ import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.service.FleetUseCases;
+import dev.hedgerow.service.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -205,9 +206,28 @@ final class FleetLists {
         return partial(visit, pages, "operations", Comparator.reverseOrder());
     }
 
+    Reply events(Visit visit) {
+        if (visit.call().given("graph").isEmpty()) {
+            return operationEvents(visit);
+        }
+        Principal principal = context.caller(visit.call());
+        return GraphEvents.merge(
+                visit.call(),
+                environment.threads(),
+                graph -> fleet.id(principal, graph),
+                (graph, position) ->
+                        proxy.atOwner(
+                                get(
+                                        visit,
+                                        "/v1/events",
+                                        Map.of("graph", graph),
+                                        Map.of("last-event-id", position.orElse(""))),
+                                graph));
+    }
+
     /** No watch spans cells, so this polls. */
-    Reply operationEvents(Visit visit) {
-        var _ = context.caller(visit.call().allowQueryParameters());
+    private Reply operationEvents(Visit visit) {
+        var _ = context.caller(visit.call().allowQueryParameters("graph"));
         Visit list = get(visit, "/v1/operations", Map.of("limit", "50"));
         return Reply.events(events -> {
             Set<JsonNode> sent = Set.of();
@@ -231,6 +251,13 @@ final class FleetLists {
     }
 
     private Visit get(Visit visit, String path, Map<String, String> query) {
+        return get(visit, path, query, Map.of());
+    }
+
+    private Visit get(
+            Visit visit, String path, Map<String, String> query, Map<String, String> more) {
+        var headers = new HashMap<>(more);
+        headers.put("authorization", "Bearer " + visit.secret());
         Route route =
                 routes.stream()
                         .filter(each -> each.method().equals("GET") && each.path().equals(path))
@@ -238,7 +265,7 @@ final class FleetLists {
                         .orElseThrow();
         return new Visit(
                 route,
-                json.get(path, query, visit.secret()),
+                json.get(path, query, headers),
                 visit.principal(),
                 visit.secret(),
                 visit.hops());

@@ -53,6 +53,11 @@ final class StreamRetry implements LineSink, EventSink {
         };
     }
 
+    /** Writes a stream of events of any node to a sink. */
+    static void copy(Reply reply, EventSink sink) {
+        new StreamRetry(Optional.empty(), Optional.of(sink)).write(reply);
+    }
+
     private void run(Reply first, Consumer<Consumer<Reply>> again) {
         try {
             write(first);

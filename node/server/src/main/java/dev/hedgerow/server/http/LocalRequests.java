@@ -62,9 +62,9 @@ public final class LocalRequests {
     }
 
     /** A call of a route without path parameters. */
-    public Call get(String path, Map<String, String> query, String token) {
+    public Call get(String path, Map<String, String> query, Map<String, String> headers) {
         return new Call(
-                new Call.Head("GET", path, Map.of("authorization", "Bearer " + token), ""),
+                new Call.Head("GET", path, headers, ""),
                 Map.of(),
                 query,
                 new LocalContent(new byte[0], false));

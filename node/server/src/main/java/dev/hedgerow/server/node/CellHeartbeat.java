@@ -11,7 +11,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.server.cell.CellClient;
-import dev.hedgerow.service.AccessTokens;
+import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -39,6 +39,8 @@ final class CellHeartbeat implements AutoCloseable {
     private final InstanceId self;
     private volatile boolean isClosed;
     private volatile long contact;
+    private volatile long findings;
+    private volatile long silent;
 
     CellHeartbeat(NodeConfiguration configuration, ServiceDependencies parts, InstanceId self) {
         this.configuration = configuration;
@@ -51,7 +53,7 @@ final class CellHeartbeat implements AutoCloseable {
      * The first report is sent before this returns, so that the node is a route as soon as it is
      * ready.
      */
-    void start(AccessTokens tokens, CellClient client) {
+    void start(UseCases useCases, CellClient client) {
         Cells cells = parts.cells();
         var _ = attempt(() -> cells.membership().beat(Optional.of(report())), "");
         repeat(
@@ -60,7 +62,7 @@ final class CellHeartbeat implements AutoCloseable {
         repeat(
                 "revocations",
                 () -> {
-                    tokens.followRevocations();
+                    useCases.accessTokens().followRevocations();
                     contact = parts.environment().clock().nanos();
                 });
         repeat("cell-probes", client::probe);
@@ -69,7 +71,15 @@ final class CellHeartbeat implements AutoCloseable {
             repeat(
                     "registry",
                     () -> {
-                        if (cells.link().topology().isDistributed() && leads()) {
+                        if (!cells.link().topology().isDistributed()) {
+                            return;
+                        }
+                        findings = useCases.fleet().findings();
+                        silent =
+                                parts.store().transact(cells.registry()::statuses).stream()
+                                        .filter(CellStatus::isSilent)
+                                        .count();
+                        if (leads()) {
                             cells.catalog().recover();
                             cells.membership().announce(CellStatus::isSilent);
                         }
@@ -78,6 +88,15 @@ final class CellHeartbeat implements AutoCloseable {
     }
 
     void measure(MeterRegistry meters) {
+        Gauge.builder("hedgerow.fleet.findings", () -> findings)
+                .description(
+                        "In the control cell: differences that the last comparison of registry and cells has left")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder("hedgerow.cells.silent", () -> silent)
+                .description("In the control cell: cells whose heartbeats are missing")
+                .strongReference(true)
+                .register(meters);
         Gauge.builder(
                         "hedgerow.registry.contact.age",
                         () -> (parts.environment().clock().nanos() - contact) / 1e9)

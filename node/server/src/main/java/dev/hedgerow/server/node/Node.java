@@ -137,7 +137,7 @@ public final class Node implements AutoCloseable {
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
         cellHeartbeat = new CellHeartbeat(configuration, parts, joined.id());
-        cellHeartbeat.start(useCases.accessTokens(), cellClient);
+        cellHeartbeat.start(useCases, cellClient);
         store.endStartup();
         useCases.sources().start(configuration.workers());
     }

@@ -1429,7 +1429,7 @@ paths:
       tags: [fleet]
       operationId: removeCell
       description: Removes a cell permanently. It fails with `wrong_state` while the cell has graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      parameters: [{name: lost, in: query, description: Gives up the graphs of a silent cell, schema: {type: boolean}}, {$ref: "#/components/parameters/idempotencyKey"}]
       responses:
         "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1452,6 +1452,44 @@ paths:
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses:
         "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/drain:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [fleet]
+      operationId: drainCell
+      description: Cordons a cell and moves its graphs to the others of its tier. It fails with `no_capacity` unless all fit.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/plan:
+    get:
+      tags: [fleet]
+      operationId: planMoves
+      description: Says what a rebalance would move, or the drain of a cell.
+      parameters: [{name: drain, in: query, description: The name of a cell, schema: {type: string}}]
+      responses:
+        "200": {description: The plan, content: {application/json: {schema: {$ref: "#/components/schemas/FleetPlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/rebalance:
+    post:
+      tags: [fleet]
+      operationId: rebalanceFleet
+      description: Moves graphs until the cells of each tier have a similar load.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/reconcile:
+    post:
+      tags: [fleet]
+      operationId: reconcileFleet
+      description: Compares registry, cells and volumes. The output of the operation has the `findings`.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Reconcile"}}}}
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/tiers:
     get:
@@ -2017,11 +2055,12 @@ components:
         zone: {type: string}
         volumes: {type: array, items: {type: string}}
     Cells:
-      description: "All cells, by number."
+      description: "All cells by number, and the graphs that are moving between them."
       type: object
-      required: [cells]
+      required: [cells, moves]
       properties:
         cells: {type: array, items: {$ref: "#/components/schemas/Cell"}}
+        moves: {type: array, items: {$ref: "#/components/schemas/Placement"}}
     Change:
       description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id."
       type: object
@@ -2470,6 +2509,12 @@ components:
         limit: {type: integer, minimum: 1, maximum: 1000, default: 100}
         after: {type: object, description: "`next` of the previous page"}
       additionalProperties: false
+    FleetPlan:
+      description: "What a drain or a rebalance would move."
+      type: object
+      required: [transfers]
+      properties:
+        transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
     Fork:
       description: "A request to fork a graph."
       type: object
@@ -3246,6 +3291,12 @@ components:
       properties:
         ranges: {type: array, items: {$ref: "#/components/schemas/Range"}}
         groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
+    Reconcile:
+      description: "A request to compare registry, cells and volumes."
+      type: object
+      properties:
+        apply: {type: boolean, description: "Whether to make the proposed repairs, which change only the registry"}
+      additionalProperties: false
     Release:
       description: "The commit that readers of a branch see."
       type: object
@@ -3865,6 +3916,14 @@ components:
       properties:
         tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}
         next: {type: string}
+    Transfer:
+      description: "So many graphs would move from one cell to another."
+      type: object
+      required: [source, destination, graphs]
+      properties:
+        source: {type: string}
+        destination: {type: string}
+        graphs: {type: integer}
     UndeleteGraph:
       description: "A request to undelete a graph."
       type: object

@@ -5,12 +5,22 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.server.node.RestoredDataFolder;
+import dev.hedgerow.testsupport.Mutant;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -325,6 +335,18 @@ class CellsTest {
     }
 
     @Test
+    void staleRouteFailsWithoutTheCheckOfItsOwner(@TempDir Path classes) throws Exception {
+        var mutant =
+                new Mutant(
+                        "cells.Router",
+                        "catalog.find(tenant, nameOrId);",
+                        "expected.or(() -> catalog.find(tenant, nameOrId));");
+
+        assertThat(mutant.run(getClass(), "cachedRouteDoesNotReachARenamedGraph", classes))
+                .containsInstanceOf(AssertionError.class);
+    }
+
+    @Test
     void callsBetweenCellsNeedATicket() {
         assertThat(control.post("/cells/registry.list", "{}").status()).isEqualTo(401);
         assertThat(control.post("/cells/registry.list", "{}", "Hedgerow-Ticket", "1.00").status())
@@ -341,5 +363,156 @@ class CellsTest {
             assertThat(west.get("/v1/placements/shop").body()).contains(secure.url("").toString());
             assertThat(towns(west, "shop")).isEqualTo("shop");
         }
+    }
+
+    @Test
+    void schemaOfManyGraphsChangesInAllCellsAndNamesThoseOfASilentOne() {
+        List.of("control", "east", "west").forEach(cell -> fleet.create("cust/" + cell, cell));
+        var change =
+                Map.of(
+                        "graphs",
+                        "cust/*",
+                        "schema",
+                        LiveServer.TOWNS + "node More { code: String @key }");
+        assertThat(west.post("/v1/schema/plan", change).json().at("/plans/0/graphs")).hasSize(3);
+        fleet.stop("east");
+
+        JsonNode report =
+                west.ended(west.post("/v1/schema/apply", change).text("id")).get("output");
+
+        assertThat(report.get("changed").asInt()).isEqualTo(2);
+        assertThat(report.get("failures").toString()).contains("cust/east", "does not answer");
+        assertThat(query(west, "cust/west", "MATCH (m:More) RETURN m").status()).isEqualTo(200);
+    }
+
+    @Test
+    void webhookForAllGraphsHearsOfAnotherCell() {
+        fleet.create("shop", "east");
+        var hook = Map.of("url", "http://127.0.0.1:1", "events", List.of("review.opened"));
+        assertThat(west.ask(west.token(), "PUT", "/v1/webhooks/all", hook).status()).isEqualTo(200);
+        west.post("/v1/graphs/shop/branches", Map.of("name", "try"));
+
+        assertThat(west.post("/v1/graphs/shop/reviews", Map.of("from", "try")).status())
+                .isEqualTo(201);
+
+        while (!west.get("/v1/webhooks").body().contains("op_")) {
+            Thread.onSpinWait();
+        }
+        assertThat(west.delete("/v1/webhooks/all").status()).isEqualTo(200);
+        assertThat(west.delete("/v1/webhooks/all").status()).isEqualTo(404);
+    }
+
+    @Test
+    void oneStreamOfEventsCoversTwoCellsAndResumes() throws IOException {
+        fleet.create("a", "east");
+        fleet.create("b", "west");
+        String position =
+                firstEvent("", line -> line.matches("id: a=.*,b=.*")).substring("id: ".length());
+
+        String commit = query(control, "a", "CREATE (:Town {code: 'later'})").text("commit");
+
+        assertThat(firstEvent(position, line -> line.contains("branch\""))).contains(commit);
+    }
+
+    private String firstEvent(String position, Predicate<String> wanted) throws IOException {
+        var connection = west.url("/v1/events?graph=a,b").toURL().openConnection();
+        connection.setRequestProperty("Authorization", "Bearer " + west.token());
+        connection.setRequestProperty("Last-Event-ID", position);
+        try (var text =
+                new BufferedReader(
+                        new InputStreamReader(
+                                connection.getInputStream(), StandardCharsets.UTF_8))) {
+            return text.lines().filter(wanted).findFirst().orElseThrow();
+        }
+    }
+
+    @Test
+    void F12_drainAndRebalanceKeepEveryGraphReadable() throws Exception {
+        List<String> names = IntStream.range(0, 6).mapToObj(i -> "g" + i).toList();
+        names.forEach(name -> fleet.create(name, "east"));
+        fleet.create("part", Map.of("parent", "g0"));
+        var isDone = new AtomicBoolean();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<?> reader =
+                    threads.submit(() -> {
+                        while (!isDone.get()) {
+                            names.forEach(name -> assertThat(towns(west, name)).isEqualTo(name));
+                        }
+                    });
+            try {
+                assertThat(control.delete("/v1/cells/east").code()).isEqualTo("wrong_state");
+                assertThat(control.delete("/v1/cells/east?lost=true").code())
+                        .isEqualTo("wrong_state");
+                assertThat(run("/v1/cells/east/drain", Map.of()).get("moved").asInt()).isEqualTo(6);
+                assertThat(loads()).containsExactly(3, 0, 3);
+
+                west.post("/v1/cells/east/uncordon", null);
+                assertThat(run("/v1/fleet/rebalance", Map.of()).get("moved").asInt()).isEqualTo(2);
+            } finally {
+                isDone.set(true);
+            }
+            reader.get();
+        }
+        assertThat(loads()).containsExactly(2, 2, 2);
+        assertThat(fleet.cellOf("part")).isEqualTo(fleet.cellOf("g0"));
+        assertThat(run("/v1/fleet/reconcile", Map.of()).get("findings")).isEmpty();
+    }
+
+    private List<Integer> loads() {
+        return west.get("/v1/cells")
+                .json()
+                .get("cells")
+                .valueStream()
+                .map(cell -> cell.get("graphs").asInt())
+                .toList();
+    }
+
+    private JsonNode run(String path, Object body) {
+        JsonNode ended = west.ended(west.post(path, body).text("id"));
+        assertThat(ended.get("state").asString()).as("%s", ended).isEqualTo("succeeded");
+        return ended.get("output");
+    }
+
+    @Test
+    void F12_drainWithNowhereToGoChangesNothing() {
+        fleet.create("shop", "east");
+        west.post("/v1/cells/west/cordon", null);
+        west.post("/v1/cells/control/cordon", null);
+
+        assertThat(west.post("/v1/cells/east/drain", null).body())
+                .contains("can take 0 of its 1 graphs", "Not west, because it is cordoned");
+        assertThat(west.get("/v1/cells").json().at("/cells/1/state").asString()).isEqualTo("ready");
+        assertThat(fleet.cellOf("shop")).isEqualTo("east");
+    }
+
+    @Test
+    void F10_restoredRegistryIsRepairedFromTheCellsOnlyOnRequest() throws IOException {
+        List.of("renamed", "purged", "same").forEach(name -> fleet.create(name, "east"));
+        fleet.create("moved", "west");
+        control.post("/v1/cells/control/cordon", null);
+        control.post("/v1/backup", Map.of("folder", folder.resolve("backup").toString()));
+        fleet.create("later", "east");
+        control.post("/v1/graphs/renamed/rename", Map.of("name", "new"));
+        control.ended(control.delete("/v1/graphs/purged?purge=true").text("id"));
+        run("/v1/cells/west/drain", Map.of());
+        fleet.stop("control");
+        DurableFiles.delete(control.data());
+        RestoredDataFolder.restore(folder.resolve("backup"), control.data(), false);
+        fleet.start("control");
+
+        JsonNode plan = run("/v1/fleet/reconcile", Map.of());
+        assertThat(plan.get("findings")).hasSize(4).allMatch(each -> each.hasNonNull("repair"));
+        assertThat(towns(west, "later")).isEqualTo("graph_not_found");
+
+        assertThat(run("/v1/fleet/reconcile", Map.of("apply", true)).get("open").asInt()).isZero();
+        assertThat(pages(west, "/v1/graphs?limit=9", "graphs", "name"))
+                .containsExactly("later", "moved", "new", "same");
+        assertThat(loads()).containsExactly(0, 4, 0);
+        fleet.stop("east");
+        assertThat(run("/v1/fleet/reconcile", Map.of("apply", true)).get("findings"))
+                .singleElement()
+                .asString()
+                .contains("east does not answer");
+        assertThat(loads()).containsExactly(0, 4, 0);
     }
 }

@@ -544,11 +544,23 @@ class IdempotencyTest {
                 "/v1/restores",
                 Map.of("graph", "idle", "name", "restored"),
                 Map.of("graph", "idle", "name", "other"));
+        writes.put(
+                "POST /v1/fleet/rebalance",
+                new Write("/v1/fleet/rebalance", "", "/v1/cells/control/drain", ""));
+        put(
+                writes,
+                "POST /v1/fleet/reconcile",
+                "/v1/fleet/reconcile",
+                Map.of(),
+                Map.of("apply", true));
         put(
                 writes,
                 "POST /v1/moves",
                 "/v1/moves",
                 Map.of("graph", "idle", "to", "far"),
                 Map.of("graph", "spare", "to", "far"));
+        writes.put(
+                "POST /v1/cells/{cell}/drain",
+                new Write("/v1/cells/far/drain", "", "/v1/cells/control/drain", ""));
     }
 }

@@ -501,6 +501,10 @@ class OpenapiLiveTest {
             recorded("listCells", server.get("/v1/cells"));
             recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
             recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));
+            recorded("planMoves", server.get("/v1/fleet/plan"));
+            recorded("drainCell", server.post("/v1/cells/control/drain", null));
+            recorded("rebalanceFleet", server.post("/v1/fleet/rebalance", null));
+            recorded("reconcileFleet", server.post("/v1/fleet/reconcile", Map.of()));
             recorded("removeCell", server.delete("/v1/cells/east"));
             recorded("createTenant", server.post("/v1/tenants", Map.of("name", "acme")));
             recorded("createTenantToken", server.post("/v1/tenants/acme/tokens", null));

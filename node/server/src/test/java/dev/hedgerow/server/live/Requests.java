@@ -134,6 +134,9 @@ final class Requests {
         bodies.put("POST /v1/cells", Map.of("name", "made"));
         bodies.put("POST /v1/cells/{cell}/cordon", "");
         bodies.put("POST /v1/cells/{cell}/uncordon", "");
+        bodies.put("POST /v1/cells/{cell}/drain", "");
+        bodies.put("POST /v1/fleet/rebalance", "");
+        bodies.put("POST /v1/fleet/reconcile", Map.of());
         bodies.put("PUT /v1/tiers/{tier}", Map.of());
         bodies.put("POST /v1/tenants", Map.of("name", "made"));
         bodies.put("POST /v1/tenants/{tenant}/tokens", "");

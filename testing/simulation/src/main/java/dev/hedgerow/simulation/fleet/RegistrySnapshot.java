@@ -169,6 +169,7 @@ record RegistrySnapshot(
         });
         placements.forEach((id, row) -> {
             row.cells().forEach(cell -> requested.add(key("cell-graph", cell, id)));
+            row.destination().ifPresent(_ -> requested.add(key("moving", id)));
             row.claim().ifPresent(_ -> requested.add(key("claimed", id)));
             for (String name : row.names()) {
                 InvariantViolation.unless(
