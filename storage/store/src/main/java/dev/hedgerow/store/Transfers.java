@@ -63,6 +63,12 @@ public interface Transfers {
     boolean isHidden(KeyRange scope);
 
     /**
+     * Whether a scope was fenced after an open snapshot. {@link Store.Versions#scan} can have
+     * missed versions then.
+     */
+    boolean wasFenced(KeyRange scope, CommitTimestamp since);
+
+    /**
      * Rejects reads and writes, ends the protections, and stops garbage collection in the scope.
      */
     void hide(Transaction tx, Extent extent);

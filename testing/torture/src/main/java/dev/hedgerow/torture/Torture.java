@@ -383,9 +383,14 @@ public final class Torture {
                             }
                             default -> "";
                         };
-                return started.kind()
+                Operation ended = control.operations().watch(started.id(), _ -> {});
+                return ended.kind()
                         + " "
-                        + control.operations().watch(started.id(), _ -> {}).state()
+                        + ended.state()
+                        + ended.failure()
+                                .filter(_ -> !ended.succeeded())
+                                .map(error -> " (" + error.code() + ")")
+                                .orElse("")
                         + fault;
             } catch (ClientException e) {
                 return "rejected with " + e.code();

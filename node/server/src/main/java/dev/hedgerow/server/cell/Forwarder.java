@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Set;
@@ -35,6 +36,7 @@ final class Forwarder {
     static final String OWNER = "hedgerow-owner";
 
     private static final int SMALL = 64 << 10;
+    private static final int FIRST_FAILURE = 400;
 
     /** Headers of one connection (RFC 9110, 7.6.1), and those that each node sets itself. */
     private static final Set<String> OWN =
@@ -71,8 +73,8 @@ final class Forwarder {
     }
 
     /**
-     * @throws HedgerowException MOVED; UNAVAILABLE; OUTCOME_UNKNOWN for a write without an
-     *     idempotency key whose answer is lost
+     * @throws HedgerowException MOVED; UNAVAILABLE; OUTCOME_UNKNOWN for a write whose answer is
+     *     lost
      */
     Reply forward(Visit visit, Router.Hop hop) {
         Counter.builder("hedgerow.forwarded.requests")
@@ -80,7 +82,36 @@ final class Forwarder {
                 .tag("cell", link.peer(hop.cell()).name())
                 .register(meters)
                 .increment();
-        return link.onAnyMember(hop.cell(), (peer, member) -> forward(visit, hop, peer, member));
+        // once an answer is lost, no later failure may say that nothing was written
+        var lost = new ArrayList<HedgerowException>();
+        try {
+            Reply reply =
+                    link.onAnyMember(
+                            hop.cell(),
+                            (peer, member) -> {
+                                try {
+                                    return forward(visit, hop, peer, member);
+                                } catch (HedgerowException e) {
+                                    if (e.failure() != Failure.OUTCOME_UNKNOWN
+                                            || visit.call().key().isEmpty()) {
+                                        throw e;
+                                    }
+                                    lost.add(e);
+                                    throw HedgerowException.causedBy(
+                                            e, Failure.UNAVAILABLE, "the answer is lost");
+                                }
+                            });
+            if (lost.isEmpty()
+                    || !(reply instanceof Reply.Bytes small)
+                    || small.status() < FIRST_FAILURE) {
+                return reply;
+            }
+        } catch (HedgerowException e) {
+            if (lost.isEmpty()) {
+                throw e;
+            }
+        }
+        throw lost.getFirst();
     }
 
     private Reply forward(Visit visit, Router.Hop hop, Topology.Peer peer, Cell.Member member) {
@@ -88,12 +119,13 @@ final class Forwarder {
         if (call.isConsumed()) {
             throw HedgerowException.of(Failure.UNAVAILABLE, "the upload must be sent again");
         }
-        boolean canRepeat = visit.route().method().equals("GET") || call.key().isPresent();
+        boolean isRead = visit.route().method().equals("GET");
+        boolean canRepeat = isRead || call.key().isPresent();
         HttpRequest.Builder request = request(visit, hop, member);
         CellClient.Exchange exchange = client.open(peer, member);
         boolean isRelayed = false;
         try {
-            HttpResponse<InputStream> response = exchange.send(request, canRepeat);
+            HttpResponse<InputStream> response = exchange.send(request, isRead);
             var headers = new LinkedHashMap<String, String>();
             response.headers()
                     .map()
@@ -113,7 +145,7 @@ final class Forwarder {
             }
             return new Reply.Bytes(response.statusCode(), body, type, headers);
         } catch (IOException e) {
-            throw client.failed(member, e, canRepeat);
+            throw client.failed(member, e, isRead);
         } finally {
             if (!isRelayed) {
                 exchange.close();

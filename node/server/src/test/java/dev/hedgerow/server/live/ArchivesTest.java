@@ -9,6 +9,7 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.SeaweedFs;
 import dev.hedgerow.harness.SystemTier;
@@ -17,10 +18,13 @@ import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.service.TransferUseCases;
+import dev.hedgerow.service.UseCases;
+import dev.hedgerow.service.archive.CellBackup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -282,6 +286,14 @@ final class ArchivesTest {
                         seen.addAll(now);
                         return !now.isEmpty() && !now.contains(seen.first());
                     });
+            CellLink link = server.node().useCases().fleet().link();
+            assertThat(CellBackup.covers(link, 0, Instant.EPOCH)).isTrue();
+            assertThat(
+                            CellBackup.covers(
+                                    link,
+                                    0,
+                                    server.environment().clock().instant().plusSeconds(600)))
+                    .isFalse();
             assertThat(server.gauge("hedgerow.backup.age.seconds")).isStrictlyBetween(0.0, 300.0);
         }
         List<String> flags = List.of("--archive-location", folder.resolve("archive").toString());
@@ -310,5 +322,20 @@ final class ArchivesTest {
                                         "s3://lake"),
                                 Map.of()))
                 .hasMessageContaining("overlaps");
+    }
+
+    @Test
+    void dumpAcrossAHibernationFails() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.towns("shop");
+            UseCases all = server.node().useCases();
+            var dump = all.graphs().dump(all.accessTokens().caller(server.token()), "shop");
+            assertThatThrownBy(() ->
+                            dump.accept(_ -> {
+                                hibernate(server);
+                                ok(server.post(SHOP + "/wake", null));
+                            }))
+                    .hasMessageContaining("repeat the dump");
+        }
     }
 }

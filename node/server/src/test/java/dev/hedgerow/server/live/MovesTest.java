@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -24,6 +25,7 @@ import dev.hedgerow.store.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.neo4j.driver.AuthTokens;
 import org.neo4j.driver.GraphDatabase;
 import org.neo4j.driver.SessionConfig;
@@ -332,5 +336,55 @@ final class MovesTest {
         fleet.start("east");
         assertThat(towns(fleet.cell("east"), "shop")).isEqualTo("later shop");
         assertThat(towns(fleet.cell("east"), "kept")).isEqualTo("kept");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ON ERROR CONTINUE"})
+    void committedBatchesAreNotRepeated(String onError) {
+        fleet.create("shop", "east");
+        String cypher =
+                "UNWIND range(1, 1000000) AS i CALL (i) { CREATE (:Town {code: toString(i)}) } IN TRANSACTIONS OF 1 ROW"
+                        + onError;
+        var batches =
+                Task.call(
+                        control.environment().threads(),
+                        "batches",
+                        () ->
+                                control.post(
+                                        SHOP + "/query",
+                                        Map.of("cypher", cypher, "timeoutMs", 200_000)));
+        await(control, () -> towns(control, "shop").contains("2"));
+        move("shop", "west");
+        assertThat(batches.await().body()).contains("wrong_state", "between two batches");
+    }
+
+    @LongTier
+    @Test
+    void replicatedCellReceivesHibernatesAndErases() throws IOException {
+        fleet.create("shop", "east");
+        ok(query(control, "shop", "CREATE (:Town {code: '%s'})".formatted(MARKER)));
+        var flags = new ArrayList<>(control.invited(folder.resolve("one"), Map.of("name", "raft")));
+        Path shared = Files.createDirectories(folder.resolve("one/archive"));
+        Files.createSymbolicLink(
+                Files.createDirectories(folder.resolve("two")).resolve("archive"), shared);
+        Files.writeString(
+                Files.createDirectories(folder.resolve("two/data")).resolve("token"),
+                control.token());
+        try (var one = LiveServer.inCluster(folder.resolve("one"), false, flags);
+                var two = LiveServer.joining(folder.resolve("two"), one)) {
+            move("shop", "raft");
+            for (LiveServer member : List.of(one, two)) {
+                done(one, one.post(SHOP + "/hibernate", null));
+                assertThat(ok(member.get(SHOP + "/export")).body()).contains(MARKER);
+            }
+            move("shop", "west");
+            done(
+                    control,
+                    control.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of(MARKER))));
+            assertThat(List.of(one, two))
+                    .allMatch(member -> FileSearch.filesWith(member.data(), MARKER).isEmpty());
+            move("shop", "raft");
+            assertThat(towns(two, "shop")).isEqualTo("shop");
+        }
     }
 }

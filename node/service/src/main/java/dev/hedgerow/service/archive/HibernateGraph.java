@@ -56,9 +56,13 @@ public record HibernateGraph(
         return Request.class;
     }
 
+    /** An erasure holds the schema exclusively, so no page is uploaded after it. */
     @Override
     public List<Target> targets(Request request) {
-        return List.of(Target.shared("graph", request.graph()), ALL);
+        return List.of(
+                Target.shared("graph", request.graph()),
+                Target.shared("schema", request.graph()),
+                ALL);
     }
 
     @Override

@@ -201,4 +201,14 @@ public final class ReplicaTransfers implements Transfers {
         Scopes.remove(tx, uncollected(extent));
         unseal(tx, extent);
     }
+
+    @Override
+    public boolean wasFenced(KeyRange scope, CommitTimestamp since) {
+        return scan.between(
+                        Fences.key(new Extent(scope, List.of(), List.of())),
+                        since.next(),
+                        CommitTimestamp.MAX)
+                .iterator()
+                .hasNext();
+    }
 }

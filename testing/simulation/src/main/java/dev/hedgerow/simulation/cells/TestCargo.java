@@ -21,6 +21,8 @@ final class TestCargo implements Cargo {
     static final KeyRange NOTES = KeyRange.prefix(SPACE, Tuple.of("notes"));
     static final Key OWNED = SPACE.key("owned");
 
+    private boolean isBackedUp = true;
+
     @Override
     public Transfers.Extent extent(String graph) {
         return new Transfers.Extent(SCOPE, List.of(NOTES), List.of());
@@ -65,6 +67,10 @@ final class TestCargo implements Cargo {
 
     @Override
     public boolean mayDrop(int destination, Instant released) {
-        return true;
+        return isBackedUp;
+    }
+
+    void backedUp(boolean now) {
+        isBackedUp = now;
     }
 }

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.moves.MoveStatus;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.simulation.Scenarios;
 import dev.hedgerow.simulation.WorkloadStatistics;
 import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
@@ -18,6 +24,8 @@ import dev.hedgerow.store.Tuple;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,6 +33,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Moves between cells, and a mutant for each of their protections. */
@@ -128,6 +137,14 @@ final class CellsTest {
                                     ""),
                             "earlierReaderOfADroppedCopyFails",
                             "to raise a throwable"),
+                    new Case(
+                            "drop after a backup",
+                            new Mutant(
+                                    "moves.Moves",
+                                    "context.cargo().mayDrop(row.peer(), row.since())",
+                                    "true"),
+                            "copyStaysUntilTheDestinationHasABackup",
+                            "before the backup"),
                     new Case(
                             "erasure between passes",
                             new Mutant(
@@ -234,5 +251,98 @@ final class CellsTest {
                                 .map(Throwable::toString)
                                 .orElse("the test passes"))
                 .containsPattern(each.failure());
+    }
+
+    /** Two cells without faults; the first has the graph. */
+    private static final class Pair {
+        final TestCargo cargo = new TestCargo();
+        final List<Moves> cells = new ArrayList<>();
+        final Store source;
+        final MemoryDisk disk;
+        final Clock clock;
+
+        Pair(SimulatedWorld world, Duration skew, Failpoints<Moves.Step> steps) {
+            clock = world.outside().clock();
+            disk = new MemoryDisk(clock);
+            SimulatedNode far = world.node("far");
+            far.jump(skew);
+            source = Stores.open(new MemoryDisk(clock).attach(), world.outside());
+            var settings =
+                    new Moves.Settings(
+                            Duration.ofSeconds(9),
+                            Duration.ofSeconds(5),
+                            Duration.ofSeconds(1),
+                            () -> Long.MAX_VALUE,
+                            steps);
+            for (Store store : List.of(source, Stores.open(disk.attach(), far.environment()))) {
+                cells.add(
+                        new Moves(
+                                cells.size(),
+                                store,
+                                cargo,
+                                (cell, message) -> cells.get(cell).handle(message),
+                                settings,
+                                world.outside()));
+            }
+            source.transact(tx -> {
+                Store.Scope.create(tx, TestCargo.SCOPE);
+                tx.put(TestCargo.OWNED, Tuple.of(0));
+                return ROW;
+            });
+            write();
+        }
+
+        void write() {
+            source.transact(tx -> {
+                tx.put(ROW, Tuple.of(1));
+                return ROW;
+            });
+        }
+
+        MoveStatus move() {
+            var _ = cells.getFirst().start(0, List.of(TestCargo.GRAPH), 1, 1);
+            for (int second = 0; second < 20; second++) {
+                clock.sleep(Duration.ofSeconds(1));
+                cells.forEach(each -> each.settle(true));
+            }
+            return cells.getFirst().status(0, TestCargo.GRAPH, 1);
+        }
+    }
+
+    @Test
+    void copyStaysUntilTheDestinationHasABackup() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var pair = new Pair(world, Duration.ZERO, Failpoints.none());
+            Iterable<Store.Version> copy =
+                    pair.source.versions().scan(TestCargo.SCOPE, CommitTimestamp.MAX);
+            pair.cargo.backedUp(false);
+            assertThat(pair.move()).isEqualTo(new MoveStatus.Completed());
+            assertThat(copy).as("before the backup").isNotEmpty();
+            pair.cargo.backedUp(true);
+            pair.move();
+            assertThat(copy).isEmpty();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "STARTED, 0, DISK_FULL",
+        "SEALED, 0, DISK_FULL",
+        "DROPPED, 60, PRECONDITION_FAILED"
+    })
+    void fullDiskOrWrongClockLeavesTheGraphWritable(Moves.Step full, int skew, Failure expected) {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var disks = new ArrayList<MemoryDisk>();
+            var pair =
+                    new Pair(
+                            world,
+                            Duration.ofSeconds(skew),
+                            step -> disks.getFirst().low(step == full));
+            disks.add(pair.disk);
+            assertThat(pair.move()).extracting("failure").isEqualTo(expected);
+            pair.write();
+        });
     }
 }
