@@ -23,7 +23,7 @@ from .errors import (
 )
 from .graph import Graph
 from .models import (
-    Backup,
+    ArchivedBackup,
     Branch,
     Change,
     ChangedEntity,
@@ -57,7 +57,7 @@ from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
     "AccessError",
-    "Backup",
+    "ArchivedBackup",
     "Branch",
     "CancelledError",
     "Change",

@@ -19,7 +19,7 @@ from .automation import Task, Webhooks, _body
 from .errors import HedgerowError, InvalidRequestError, NotFoundError
 from .fleet import Fleet
 from .graph import Graph, schema_text
-from .models import Backup, DeletedGraph, GraphInfo, Import, Token
+from .models import ArchivedBackup, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
@@ -61,10 +61,10 @@ class Client:
         found = pages(self._transport, path("deleted-graphs"), "graphs")
         return [build(DeletedGraph, each) for each in found]
 
-    def backups(self, graph: str | None = None) -> list[Backup]:
+    def backups(self, graph: str | None = None) -> list[ArchivedBackup]:
         """The archived backups of a graph's name, or of the server's cell, newest first."""
         found = self._transport.json(Call("GET", path("backups"), {"graph": graph}))
-        return [build(Backup, each) for each in found["backups"]]
+        return [build(ArchivedBackup, each) for each in found["backups"]]
 
     def restore_backup(
         self,

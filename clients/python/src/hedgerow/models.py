@@ -456,13 +456,13 @@ class GraphInfo:
 class MovePlan:
     """A graph with its subgraphs, the cell that can take them, and their size on disk."""
 
-    graphs: list[str]
+    graphs: tuple[str, ...]
     to: str
     bytes: int
 
 
 @dataclass(frozen=True, slots=True)
-class Backup:
+class ArchivedBackup:
     """A backup in the archive location, with every commit before ``at``."""
 
     id: str

@@ -250,7 +250,8 @@ public final class TransferUseCases {
                             .orElseThrow(() ->
                                     HedgerowException.of(
                                             Failure.GRAPH_NOT_FOUND,
-                                            "There is no graph '%s'".formatted(graph)))
+                                            "There is no graph '%s'. The graph of another tenant needs its id"
+                                                    .formatted(graph)))
                             .graph();
             return new MoveGraph.Request(
                     id.value(), parts.cells().registry().require(now, cell).number());

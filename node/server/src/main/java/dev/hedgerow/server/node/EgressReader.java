@@ -93,7 +93,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
         List<Path> folders = entries.stream().map(each -> reader.directory(option, each)).toList();
         for (Path folder : folders) {
             if (!Files.isDirectory(folder)) {
-                reader.reject(option, "%s is not a directory".formatted(folder), "");
+                reader.reject(option, "%s is not a directory".formatted(folder), "create it first");
             } else if (LocalPaths.real(data).startsWith(LocalPaths.real(folder))
                     || LocalPaths.real(folder).startsWith(LocalPaths.real(data))) {
                 reader.reject(

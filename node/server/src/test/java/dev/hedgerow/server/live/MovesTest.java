@@ -387,4 +387,15 @@ final class MovesTest {
             assertThat(towns(two, "shop")).isEqualTo("shop");
         }
     }
+
+    @Test
+    void erasureNamesTheBackupsOfAFormerCell() {
+        fleet.create("shop", "east");
+        ok(
+                fleet.cell("east")
+                        .post("/v1/backup", Map.of("folder", folder.resolve("backup").toString())));
+        move("shop", "west");
+        assertThat(done(control, control.delete(SHOP + "?purge=true")).toString())
+                .contains("backups of the cell east");
+    }
 }

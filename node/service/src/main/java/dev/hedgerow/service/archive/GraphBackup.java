@@ -104,6 +104,7 @@ public record GraphBackup(ServiceDependencies parts, List<Graphs.Attachment> att
     }
 
     /** The dump in a backup, downloaded as it is read. */
+    @SuppressWarnings("JdkObsolete") // the only lazy constructor of SequenceInputStream
     public static InputStream read(BackupSeries series, String backup) {
         ArchiveFiles chunks = series.chunks(backup);
         Iterator<BackupSeries.Piece> pieces = series.manifest(backup).pieces().iterator();

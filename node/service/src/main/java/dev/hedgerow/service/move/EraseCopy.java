@@ -18,6 +18,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.archive.Hibernation;
+import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.Store;
@@ -31,8 +32,8 @@ import java.util.Optional;
  * starts it, and waits for it.
  */
 public final class EraseCopy implements OperationType<EraseCopy.Request> {
-    private static final CellLink.Method<Request, Boolean> ERASE =
-            new CellLink.Method<>("move.erase", Request.class, Boolean.class);
+    private static final CellLink.Method<Request, Answer> ERASE =
+            new CellLink.Method<>("move.erase", Request.class, Answer.class);
 
     /** Then the erasure frees its worker, which an erasure of the other cell may wait for. */
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
@@ -44,7 +45,12 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
     /**
      * @param erasure the id of the owner's operation
      */
-    public record Request(String graph, String tenant, String erasure) {}
+    public record Request(String graph, String tenant, String erasure, CommitTimestamp created) {}
+
+    /**
+     * @param backups the number that the cell has made since the creation of the graph
+     */
+    record Answer(boolean isErased, long backups) {}
 
     public EraseCopy(ServiceDependencies parts, Moves moves, Hibernation hibernation) {
         this.parts = parts;
@@ -53,7 +59,7 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
         parts.cells().link().serve(ERASE, this::poll);
     }
 
-    private boolean poll(Request request) {
+    private Answer poll(Request request) {
         Operations operations = parts.operations();
         OperationId id =
                 operations
@@ -72,29 +78,36 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
                     Failure.LOCKED,
                     "The operation %s has not erased another cell's copy".formatted(id));
         }
-        return now.state().ended();
+        return new Answer(
+                now.state().ended(),
+                parts.store()
+                        .transact(tx ->
+                                Copies.backupsSince(tx.snapshot(), request.created()).count()));
     }
 
-    /**
-     * Erases the archives of a graph, and its copies in all other cells. Returns the cells that
-     * were removed from the fleet.
-     */
+    /** Erases the archives of a graph, and its copies in all other cells. Returns what remains. */
     public List<String> everywhere(GraphId graph, Steps steps) {
         hibernation.deleteArchives(graph);
         CellLink link = parts.cells().link();
         Clock clock = parts.environment().clock();
-        var request = new Request(graph.value(), steps.origin().tenant(), steps.id().value());
-        var removed = new ArrayList<String>();
+        var request =
+                new Request(
+                        graph.value(),
+                        steps.origin().tenant(),
+                        steps.id().value(),
+                        parts.graphs().lastEntry(graph).created());
+        var remaining = new ArrayList<String>();
         for (int cell : parts.store().transact(tx -> Moves.copies(tx, graph.value()))) {
             if (cell == link.self()) {
                 continue;
             }
             if (link.refresh().peer(cell).isEmpty()) {
-                removed.add("the disks of cell %d, which is not in the fleet".formatted(cell));
+                remaining.add("the disks of cell %d, which is not in the fleet".formatted(cell));
                 continue;
             }
             Deadline deadline = clock.deadline(WAIT_MAX);
-            while (!link.call(cell, ERASE, request)) {
+            Answer answer;
+            while (!(answer = link.call(cell, ERASE, request)).isErased()) {
                 steps.progress().at(0, "done, waiting for the cell " + link.peer(cell).name());
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
@@ -103,8 +116,13 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
                                     .formatted(link.peer(cell).name()));
                 }
             }
+            if (answer.backups() > 0) {
+                remaining.add(
+                        "backups of the cell %s, which has made %d since the graph was created"
+                                .formatted(link.peer(cell).name(), answer.backups()));
+            }
         }
-        return removed;
+        return remaining;
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class Copies {
 
     public Copies(Store store, Graphs graphs) {
         this.store = store;
-        sources.put(BACKUP, Copies::backups);
+        sources.put(BACKUP, (now, graph) -> backupsSince(now, graph.created()));
         sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
         sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
         sources.put(EXPORT, (now, graph) -> recorded(now, graph, EXPORT));
@@ -130,10 +130,9 @@ public final class Copies {
                                         row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    private static Stream<String> backups(Reader now, CatalogEntry graph) {
+    public static Stream<String> backupsSince(Reader now, CommitTimestamp created) {
         KeyRange since =
-                KeyRange.below(SERVICE, Tuple.of(BACKUP))
-                        .startingAt(SERVICE.key(BACKUP, graph.created()));
+                KeyRange.below(SERVICE, Tuple.of(BACKUP)).startingAt(SERVICE.key(BACKUP, created));
         return StreamSupport.stream(now.stream(since).spliterator(), false)
                 .map(entry -> entry.key().tuple())
                 .map(key ->
