@@ -19,6 +19,7 @@
     <module>control/operations</module>
     <module>control/fleet</module>
     <module>control/cells</module>
+    <module>control/machines</module>
     <module>control/egress</module>
     <module>control/moves</module>
     <module>graphs/files</module>
@@ -141,6 +142,13 @@
           <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId><artifactId>ec2</artifactId><version>${dep.awssdk}</version>
+        <exclusions>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId></exclusion>
+          <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>netty-nio-client</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId><version>${dep.parquet}</version>
         <exclusions><exclusion><groupId>javax.annotation</groupId><artifactId>javax.annotation-api</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.14.1</version></dependency>
@@ -174,6 +182,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>machines</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>

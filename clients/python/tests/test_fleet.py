@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -42,3 +43,19 @@ def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
     finally:
         for each in nodes:
             each.kill()
+
+
+def test_requests_for_volumes_are_understood_and_need_a_provider(db: hedgerow.Client) -> None:
+    fleet = db.fleet
+    instance, volume = "in_" + "0" * 26, "vo_" + "0" * 26
+    assert fleet.provider().name == "none"
+    requests: list[Callable[[], object]] = [
+        lambda: fleet.replace_instance(instance, spare=instance),
+        lambda: fleet.create_volume(instance, 1),
+        lambda: fleet.grow_volume(volume, 2),
+        lambda: fleet.snapshot_volume(volume, "a"),
+        lambda: fleet.delete_snapshot(volume, "a"),
+    ]
+    for request in requests:
+        with pytest.raises(hedgerow.HedgerowError, match="no provider"):
+            request()

@@ -7,7 +7,7 @@ from typing import Any
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .automation import _body
-from .models import Cell, Placement, PlacementExplanation, Tenant, Tier, Transfer
+from .models import Cell, Placement, PlacementExplanation, Provider, Tenant, Tier, Transfer
 from .operation import Operation, operation_of
 
 
@@ -101,6 +101,35 @@ class Fleet:
     def tenant_token(self, name: str) -> str:
         """Creates a further token that administers a tenant."""
         return str(self._write("POST", "tenants", name, "tokens")["token"])
+
+    def provider(self) -> Provider:
+        """The instances, volumes and snapshots of the provider."""
+        return build(Provider, self._get("provider"))
+
+    def replace_instance(self, instance: str, *, spare: str | None = None) -> Operation:
+        """Stops an instance, and gives its volume to a spare."""
+        return self._provide("replace-instance", instance, spare=spare)
+
+    def create_volume(self, instance: str, gibibytes: int) -> Operation:
+        """Gives an empty volume to an instance that has the token of a new cell."""
+        return self._provide("create-volume", instance, gibibytes=gibibytes)
+
+    def grow_volume(self, volume: str, gibibytes: int) -> Operation:
+        """Makes a volume larger while its cell runs."""
+        return self._provide("grow-volume", volume, gibibytes=gibibytes)
+
+    def snapshot_volume(self, volume: str, name: str) -> Operation:
+        """Copies a volume as it is now."""
+        return self._provide("snapshot-volume", volume, snapshot=name)
+
+    def delete_snapshot(self, volume: str, name: str) -> Operation:
+        """Deletes a snapshot permanently."""
+        return self._provide("delete-snapshot", volume, snapshot=name)
+
+    def _provide(self, kind: str, target: str, **more: Any) -> Operation:
+        body = _body(kind=kind, target=target, **more)
+        started = self._write("POST", "provider", "operations", body=body)
+        return operation_of(self._transport, started)
 
     def _get(self, *segments: str, **query: Any) -> Any:
         return self._transport.json(Call("GET", path(*segments), query))

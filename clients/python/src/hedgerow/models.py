@@ -703,3 +703,48 @@ class Tenant:
     name: str
     graphs: int
     token: str | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class VolumeSnapshot:
+    """A copy of a volume at one moment."""
+
+    name: str
+    handle: str
+    state: str
+    created_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class ProviderVolume:
+    """A volume with the whole store of a cell."""
+
+    id: str
+    handle: str
+    zone: str
+    gibibytes: int
+    epoch: int
+    snapshots: tuple[VolumeSnapshot, ...]
+    instance: str | None = None
+    cell: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ProviderInstance:
+    """A machine that is ``new``, ``spare``, ``attached`` or ``stopped``."""
+
+    id: str
+    handle: str
+    zone: str
+    state: str
+    volumes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Provider:
+    """What the provider has for a fleet, and what an operator has to repair."""
+
+    name: str
+    instances: tuple[ProviderInstance, ...]
+    volumes: tuple[ProviderVolume, ...]
+    problems: tuple[str, ...]

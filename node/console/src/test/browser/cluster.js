@@ -40,10 +40,10 @@ await step("another member becomes the leader", async () => {
 
 await step("a table that has moved appears with its group", async () => {
     await api("POST", "/v1/tables/CreateTable", {
-      TableName: "orders",
-      BillingMode: "PAY_PER_REQUEST",
-      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
-      AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+        TableName: "orders",
+        BillingMode: "PAY_PER_REQUEST",
+        KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+        AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
     });
     await api("POST", "/v1/ranges/move", { table: "orders", group: 1 });
     await page.getByText("Group 1 with table orders").waitFor();

@@ -1362,6 +1362,55 @@ export interface ProposedTableReference {
     matches: number;
 }
 
+/** The machines and volumes that the provider has for this fleet. */
+export interface Provider {
+    /** Its setting; `none` without a provider */
+    name: string;
+    instances: ProviderInstance[];
+    volumes: ProviderVolume[];
+    /** What an operator has to repair */
+    problems: string[];
+}
+
+/** An instance of the provider. */
+export interface ProviderInstance {
+    id: string;
+    /** The provider's name for it */
+    handle: string;
+    zone: string;
+    /** `new` waits for an empty volume, and `spare` for that of another instance */
+    state: "new" | "spare" | "attached" | "stopped";
+    volumes: string[];
+    lastOperation?: Operation;
+}
+
+/** A request to change an instance or a volume. */
+export interface ProviderTask {
+    kind: "replace-instance" | "create-volume" | "grow-volume" | "snapshot-volume" | "delete-snapshot";
+    /** An instance for the first two kinds, and otherwise a volume */
+    target: string;
+    /** For a replacement; any in the zone by default */
+    spare?: string;
+    /** The size of a new or grown volume */
+    gibibytes?: number;
+    /** Its name */
+    snapshot?: string;
+}
+
+/** A volume of the provider, with the whole store of a cell. */
+export interface ProviderVolume {
+    id: string;
+    handle: string;
+    zone: string;
+    gibibytes: number;
+    /** Grows with each attachment */
+    epoch: number;
+    instance?: string;
+    cell?: string;
+    snapshots: VolumeSnapshot[];
+    lastOperation?: Operation;
+}
+
 /** A request to run an action regularly, with either an interval or a cron expression. */
 export interface PutSchedule {
     action: string;
@@ -1384,7 +1433,7 @@ export interface PutTier {
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "graph.stale" | "review.opened" | "review.returned" | "review.merged" | "review.closed" | "branch.committed")[];
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "graph.stale" | "review.opened" | "review.returned" | "review.merged" | "review.closed" | "branch.committed")[];
     /** Default: all graphs; `branch.committed` needs one */
     graph?: string;
     /** For `branch.committed`; default: `main` */
@@ -2274,6 +2323,14 @@ export interface VolumePage {
     next?: string;
     /** Did not answer, so their volumes are missing */
     silentCells?: string[];
+}
+
+/** A copy of a volume at one moment. It can be used when its state is `completed`. */
+export interface VolumeSnapshot {
+    name: string;
+    handle: string;
+    state: string;
+    createdAt: string;
 }
 
 /** A receiver of events. */

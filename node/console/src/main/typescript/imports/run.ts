@@ -83,8 +83,13 @@ export class ImportRun {
 
     private readonly query: string;
 
-/** The files of an import into an existing graph must go to its cell. */
-constructor(readonly files: File[], graph: string | undefined) { this.query = graph ? `?graph=${encodeURIComponent(graph)}` : ""; }
+    /** The files of an import into an existing graph must go to its cell. */
+    constructor(
+        readonly files: File[],
+        graph: string | undefined,
+    ) {
+        this.query = graph ? `?graph=${encodeURIComponent(graph)}` : "";
+    }
 
     private async sendFiles(onProgress: OnProgress, signal: AbortSignal): Promise<void> {
         this.isBegun = true;
@@ -149,7 +154,11 @@ constructor(readonly files: File[], graph: string | undefined) { this.query = gr
         const body = { ...target, message: `Import ${names}`.slice(0, 200) };
         const load = async () => {
             onProgress({ text: "Loading the rows", done: 0, total: rows });
-            const response = await send("POST", `${this.path}/load${this.query}`, { body, accept: "text/event-stream", signal });
+            const response = await send("POST", `${this.path}/load${this.query}`, {
+                body,
+                accept: "text/event-stream",
+                signal,
+            });
             return result<LoadedImport>(response, ({ done }) =>
                 onProgress({ text: "Loading the rows", done: Math.min(done, rows), total: rows }),
             );

@@ -106,7 +106,8 @@ function useImport(files: File[], graph: string | undefined) {
         return () => {
             control.current.abort();
             void created.end().catch(() => undefined);
-        }; }, [files, graph]);
+        };
+    }, [files, graph]);
     useEffect(() => {
         if (files.length > 0) {
             void act(async (importRun, signal) => setProposal(await importRun.propose(choices, setProgress, signal)));

@@ -40,7 +40,11 @@ export function CellsView() {
                 bytes(cell.memoryBytes),
                 last(cell.lastOperation),
                 cell.state !== "joining" && (
-                    <Button small disabled={busy} onClick={() => void run(`/v1/cells/${cell.name}/${action.toLowerCase()}`)}>
+                    <Button
+                        small
+                        disabled={busy}
+                        onClick={() => void run(`/v1/cells/${cell.name}/${action.toLowerCase()}`)}
+                    >
                         {action}
                     </Button>
                 ),
@@ -54,12 +58,33 @@ export function CellsView() {
             <Loaded of={fleet} lines={3}>
                 {({ cells, moves }) => (
                     <>
-                        <DataTable label="Cells" head={["Cell", "State", "Tier", "Nodes", "Graphs", "Stored", "Memory", "Last operation", ""]} rows={cells.map(row)} />
+                        <DataTable
+                            label="Cells"
+                            head={[
+                                "Cell",
+                                "State",
+                                "Tier",
+                                "Nodes",
+                                "Graphs",
+                                "Stored",
+                                "Memory",
+                                "Last operation",
+                                "",
+                            ]}
+                            rows={cells.map(row)}
+                        />
                         <h2>Moves</h2>
                         {moves.length === 0 ? (
                             <p className="muted">No graph is moving.</p>
                         ) : (
-                            <DataTable label="Moves" head={["Graph", "Tenant", "From", "To"]} rows={moves.map((each) => ({ key: each.graph, cells: [each.name, each.tenant, each.cell, each.destination] }))} />
+                            <DataTable
+                                label="Moves"
+                                head={["Graph", "Tenant", "From", "To"]}
+                                rows={moves.map((each) => ({
+                                    key: each.graph,
+                                    cells: [each.name, each.tenant, each.cell, each.destination],
+                                }))}
+                            />
                         )}
                     </>
                 )}

@@ -12,6 +12,7 @@ import { Page } from "../frame";
 import { last } from "./automation";
 import { CellsView } from "./cells";
 import { type Page as Next, bytes, useAction, usePages } from "./data";
+import { ProviderView } from "./provider";
 import { DataTable, More } from "./table";
 
 /** A member that does not answer for so long gets a warning. */
@@ -21,8 +22,7 @@ const SILENT_MS = 5000;
 const REFRESH_MS = 2000;
 
 const tone = (state: string): Tone =>
-    (({ ready: "good", attached: "good", lost: "bad", failed: "bad" })[state] as
-        Tone | undefined) ?? "plain";
+    (({ ready: "good", attached: "good", lost: "bad", failed: "bad" })[state] as Tone | undefined) ?? "plain";
 
 function Transfer({ member, leader, onClose }: { member: Member; leader: Member | undefined; onClose: () => void }) {
     const { busy, error, run } = useAction();
@@ -191,7 +191,7 @@ export function FleetView() {
     return (
         <Page title="Fleet">
             <CellsView />
-<h2>Cluster</h2>
+            <h2>Cluster</h2>
             <Members />
             <h2>Instances</h2>
             <Loaded of={instances} lines={2}>
@@ -248,6 +248,7 @@ export function FleetView() {
                 )}
             </Loaded>
             <More of={volumes}>More volumes</More>
+            <ProviderView />
         </Page>
     );
 }

@@ -130,8 +130,11 @@ export function GraphsView() {
     const [sort, setSort] = useState<GraphOrder>("attention");
     const [filter, setFilter] = useState("");
     const graphs = useSortedGraphs(sort, filter.trim());
-    const silent = new Set(graphs.data?.pages.flatMap((page) => page.silentCells ?? page.offline?.map((each) => each.cell) ?? []));
-const isEmpty = filter === "" && silent.size === 0 && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
+    const silent = new Set(
+        graphs.data?.pages.flatMap((page) => page.silentCells ?? page.offline?.map((each) => each.cell) ?? []),
+    );
+    const isEmpty =
+        filter === "" && silent.size === 0 && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
     return (
         <Page
             title="Graphs"
@@ -157,8 +160,10 @@ const isEmpty = filter === "" && silent.size === 0 && !graphs.isPlaceholderData 
                 )
             }
         >
-            {silent.size > 0 && <p role="status">Graphs are missing here: no answer from the cells {[...silent].join(", ")}.</p>}
-<Loaded of={graphs}>
+            {silent.size > 0 && (
+                <p role="status">Graphs are missing here: no answer from the cells {[...silent].join(", ")}.</p>
+            )}
+            <Loaded of={graphs}>
                 {({ pages }) =>
                     isEmpty ? (
                         <>

@@ -151,6 +151,14 @@ public final class CellRegistry {
      * the cell ready.
      */
     public void report(Transaction tx, int number, Cell.Report report) {
+        for (Cell.Member member : report.members()) {
+            if (tx.get(Rows.SPACE.key("replaced", member.instance())).isPresent()) {
+                throw HedgerowException.of(
+                        Failure.STALE_EPOCH,
+                        "The instance %s was replaced, so it is no route to its cell; stop it"
+                                .formatted(member.instance()));
+            }
+        }
         Cell cell = require(tx, number);
         if (cell.state() == Cell.State.JOINING) {
             put(tx, cell.in(Cell.State.READY));
@@ -239,5 +247,11 @@ public final class CellRegistry {
                                         .formatted(
                                                 name,
                                                 tiers(reader).stream().map(Tier::name).toList())));
+    }
+
+    /** Refuses the late heartbeats of an instance whose volume another one has now. */
+    public void replace(Transaction tx, String instance, String successor) {
+        tx.put(Rows.SPACE.key("replaced", instance), Tuple.of());
+        tx.delete(Rows.SPACE.key("replaced", successor));
     }
 }

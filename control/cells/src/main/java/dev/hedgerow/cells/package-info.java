@@ -10,6 +10,7 @@
  * ("cell", cell)                    (state, name, tier); never deleted
  * ("report", cell)                  its last heartbeat, as JSON
  * ("invitation", cell)              (hash of the join secret, expiry, instance that used it)
+ * ("replaced", instance)            its heartbeats are refused
  * ("tier", name)                    JSON
  * ("topology")                      counter: changes of cells, members and tiers
  * ("placement", graph)              see PlacementRows; a tombstone after a purge

@@ -3,6 +3,7 @@ package dev.hedgerow.cells;
 import static dev.hedgerow.cells.TestCells.change;
 import static dev.hedgerow.cells.TestCells.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cells.Placement.State;
 import dev.hedgerow.kernel.Failure;
@@ -263,5 +264,15 @@ class CatalogChangesTest {
 
         fleet.apply(0, fleet.creation("shop"));
         assertThat(fleet.slots()).containsExactly(1L);
+    }
+
+    @Test
+    void F7_lateHeartbeatOfAReplacedInstanceIsNoRoute() {
+        fleet.registry(tx -> {
+            fleet.control().registry().replace(tx, "in1", "spare");
+            return true;
+        });
+        assertThatThrownBy(() -> fleet.beat(1, TestCells.EMPTY))
+                .hasMessageContaining("was replaced");
     }
 }

@@ -249,4 +249,12 @@ public final class Fleet implements AutoCloseable {
         }
         return found;
     }
+
+    /**
+     * Retires the previous holder of a volume, and frees it for {@link #attach}. Only for a store
+     * that is on that volume: no other instance can then have it open. Idempotent.
+     */
+    public void takeOver(VolumeId volume, InstanceId successor) {
+        instanceLifecycle.takeOver(volume, successor);
+    }
 }

@@ -27,6 +27,7 @@ import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.node.PeerDiscovery;
+import dev.hedgerow.server.node.VolumeStart;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
@@ -115,7 +116,7 @@ public final class Main {
                 return;
             }
             var configuration = ConfigurationReader.read(words, System.getenv());
-            new Main(configuration, Environment.system()).run();
+            up(configuration, words, Environment.system());
         } catch (HedgerowException e) {
             System.err.println("hedgerow: " + e.getMessage());
             e.violations().stream().skip(1).map(Violation::toString).forEach(System.err::println);
@@ -124,6 +125,20 @@ public final class Main {
             // threads of libraries would keep a process alive that serves nothing
             LOG.log(Level.ERROR, "hedgerow failed unexpectedly", e);
             System.exit(Failure.INTERNAL.kind().exitCode());
+        }
+    }
+
+    private static void up(NodeConfiguration given, List<String> flags, Environment world) {
+        if (!given.cell().isOnVolume()) {
+            new Main(given, world).run();
+            return;
+        }
+        try (var _ = NodeFiles.lock(given.data())) {
+            new Main(
+                            VolumeStart.await(
+                                    given, flags, world, line -> print("hedgerow: " + line)),
+                            world)
+                    .run();
         }
     }
 

@@ -13,11 +13,19 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.machines.Inventory;
+import dev.hedgerow.machines.Machines;
+import dev.hedgerow.machines.Provider;
 import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.cell.MachineLayers;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import java.lang.System.Logger.Level;
@@ -35,8 +43,14 @@ public final class ClusterUseCases {
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
+    private final Optional<Machines> machines;
 
-    ClusterUseCases(ServiceDependencies serviceDependencies, Authorizer authorizer) {
+    ClusterUseCases(
+            ServiceDependencies serviceDependencies,
+            Authorizer authorizer,
+            Optional<Provider> provider) {
+        this.machines =
+                provider.map(new MachineLayers(serviceDependencies, AccessTokens.TENANT)::open);
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
     }
@@ -280,5 +294,37 @@ public final class ClusterUseCases {
                 .operations()
                 .latest(target)
                 .filter(each -> each.origin().tenant().equals(principal.tenant()));
+    }
+
+    /** The operations of the provider, for the runner. */
+    public List<OperationType<?>> operationTypes() {
+        return machines.map(Machines::operationTypes).orElse(List.of());
+    }
+
+    /** What the provider has; nothing without one. Runs in the control cell. */
+    public Inventory inventory(Principal principal) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
+        return machines.map(Machines::inventory)
+                .orElseGet(() -> new Inventory("none", List.of(), List.of(), List.of(), List.of()));
+    }
+
+    /** Starts a change of an instance or a volume. Runs in the control cell. */
+    public OperationId start(Principal principal, Machines.Change change, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change instances and volumes");
+        Machines provided =
+                machines.orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.WRONG_STATE,
+                                "This fleet has no provider of volumes: start the nodes of its control cell with --provider"));
+        Inventory known = provided.inventory();
+        var origin = Origin.of(principal.actor(), principal.tenant());
+        var once = new IdempotentExecutor(store(), serviceDependencies.environment());
+        return new OperationId(
+                once.execute(
+                                principal,
+                                key,
+                                change.toString(),
+                                tx -> provided.start(tx, change, known, origin).value())
+                        .text());
     }
 }

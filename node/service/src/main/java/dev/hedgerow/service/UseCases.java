@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.machines.Provider;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.Queries;
@@ -73,7 +74,11 @@ public final class UseCases {
     private final SourceUseCases sources;
     private final TransferUseCases transfers;
 
-    public UseCases(ServiceDependencies parts, Quotas quotas, Duration registryGrace) {
+    public UseCases(
+            ServiceDependencies parts,
+            Quotas quotas,
+            Duration registryGrace,
+            Optional<Provider> provider) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
         authorizer = new Authorizer(parts.store(), parts.graphs(), sizes, parts::registered);
         var once = new IdempotentExecutor(parts.store(), parts.environment());
@@ -116,7 +121,7 @@ public final class UseCases {
         tableKeys = new TableKeys(parts.store(), parts.environment());
         keys = new KeyUseCases(parts, authorizer, once, tableKeys);
         tables = new TableUseCases(parts, authorizer, once);
-        cluster = new ClusterUseCases(parts, authorizer);
+        cluster = new ClusterUseCases(parts, authorizer, provider);
         var actions = new Actions(parts, authorizer, promotions, compactGraph);
         var refresh =
                 new RefreshSource(

@@ -22,6 +22,10 @@ public final class OperationOutputs {
         } else if (output != null && output.path("moved").isNumber()) {
             terminal.out()
                     .println("Moved " + TextFormat.plural(output.path("moved").asLong(), "graph"));
+        } else if (output != null && operation.kind().equals("replace-instance")) {
+            printReplacement(terminal, output);
+        } else if (output != null && operation.kind().equals("create-volume")) {
+            terminal.out().println("The cell runs on " + output.path("volume").asString());
         } else if (output != null && operation.kind().equals("export")) {
             terminal.out()
                     .printf(
@@ -111,5 +115,20 @@ public final class OperationOutputs {
                         TextFormat.plural(report.path("graphs").asLong(), "graph"),
                         TextFormat.plural(report.path("open").asLong(), "open finding"),
                         report.path("deferred").asLong());
+    }
+
+    private static void printReplacement(Terminal terminal, JsonNode report) {
+        terminal.out()
+                .printf(
+                        "%s serves %s of the cell %s%n",
+                        report.path("instance").asString(),
+                        TextFormat.plural(report.path("updated").asLong(), "graph"),
+                        report.path("cell").asString());
+        report.path("unplacedGraphs")
+                .forEach(id ->
+                        terminal.out()
+                                .println(
+                                        id.asString()
+                                                + " is on the volume, but not placed there: see 'hedgerow fleet reconcile'"));
     }
 }

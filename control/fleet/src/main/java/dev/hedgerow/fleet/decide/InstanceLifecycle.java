@@ -3,6 +3,7 @@ package dev.hedgerow.fleet.decide;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.InstanceState;
+import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.registry.FieldLimits;
 import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.RegistryRowCodec;
@@ -12,6 +13,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -134,5 +136,19 @@ public final class InstanceLifecycle {
         }
         InstanceRows.put(tx, row.in(InstanceState.LOST));
         return true;
+    }
+
+    public void takeOver(VolumeId id, InstanceId successor) {
+        store.transact(tx -> {
+            Volume volume = VolumeRows.require(tx, id);
+            volume.instance()
+                    .filter(holder -> !holder.equals(successor))
+                    .ifPresent(holder -> {
+                        InstanceRows.put(
+                                tx, InstanceRows.require(tx, holder).in(InstanceState.RETIRED));
+                        VolumeRows.put(tx, volume.lost().available());
+                    });
+            return id;
+        });
     }
 }

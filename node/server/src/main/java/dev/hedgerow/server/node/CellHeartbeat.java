@@ -164,11 +164,13 @@ final class CellHeartbeat implements AutoCloseable {
         return new Cell.Report(
                 members,
                 authority(),
-                new Cell.Load(
-                        parts.store().bytes(),
-                        disk.getUsableSpace(),
-                        disk.getTotalSpace(),
-                        parts.queries().bytes()));
+                VolumeStart.limited(
+                        new Cell.Load(
+                                parts.store().bytes(),
+                                disk.getUsableSpace(),
+                                disk.getTotalSpace(),
+                                parts.queries().bytes()),
+                        configuration));
     }
 
     private Cell.Member member(Instance instance) {

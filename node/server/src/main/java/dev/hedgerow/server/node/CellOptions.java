@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.machines.Provider;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,7 +19,9 @@ public record CellOptions(
         String zone,
         Optional<String> host,
         Duration grace,
-        Optional<Path> authority) {
+        Optional<Path> authority,
+        Optional<Provider> provider,
+        boolean isOnVolume) {
     private static final int GRACE_SECONDS_MIN = 10;
     private static final int GRACE_SECONDS_MAX = 86_400;
 
@@ -49,7 +52,9 @@ public record CellOptions(
                         reader.number(
                                 NodeOption.REGISTRY_GRACE, GRACE_SECONDS_MIN, GRACE_SECONDS_MAX)),
                 given.apply(NodeOption.TLS_AUTHORITY)
-                        .map(file -> reader.directory(NodeOption.TLS_AUTHORITY, file)));
+                        .map(file -> reader.directory(NodeOption.TLS_AUTHORITY, file)),
+                VolumeStart.provider(reader),
+                reader.isSet(NodeOption.ON_VOLUME));
     }
 
     /** {@code HOST:PORT} for other cells, from that at which the node listens. */

@@ -91,6 +91,14 @@ record EgressReader(ConfigurationReader reader, Path data) {
     /** The data directory has the administrator's token, and the graphs of all tenants. */
     List<Path> folders(NodeOption option, List<String> entries) {
         List<Path> folders = entries.stream().map(each -> reader.directory(option, each)).toList();
+        Optional<Path> volumes =
+                Optional.of(reader.text(NodeOption.PROVIDER))
+                        .filter(text -> text.startsWith("local:"))
+                        .map(text ->
+                                LocalPaths.real(
+                                        reader.directory(
+                                                NodeOption.PROVIDER,
+                                                text.substring("local:".length()))));
         for (Path folder : folders) {
             if (!Files.isDirectory(folder)) {
                 reader.reject(option, "%s is not a directory".formatted(folder), "create it first");
@@ -99,6 +107,15 @@ record EgressReader(ConfigurationReader reader, Path data) {
                 reader.reject(
                         option,
                         "%s overlaps the data directory".formatted(folder),
+                        "use a directory of its own");
+            } else if (volumes.filter(
+                            root ->
+                                    root.startsWith(LocalPaths.real(folder))
+                                            || LocalPaths.real(folder).startsWith(root))
+                    .isPresent()) {
+                reader.reject(
+                        option,
+                        "%s overlaps the volumes of the provider".formatted(folder),
                         "use a directory of its own");
             }
         }

@@ -95,7 +95,7 @@ public final class Node implements AutoCloseable {
         cellClient = new CellClient(environment);
         cells = cells(configuration, identity, environment);
         Instance joined = register(identity, spec(configuration, address));
-        Volume volume = attach(identity.volume(), joined);
+        Volume volume = attach(identity.volume(), joined, configuration.cell());
         var operations = new Operations(store, cells.link().self(), environment);
         Graphs graphs = graphs(configuration, environment);
         models = models(configuration, environment);
@@ -110,19 +110,13 @@ public final class Node implements AutoCloseable {
                         environment,
                         RegistryTables.of(fleet, cells, operations));
 
-        var parts =
-                new ServiceDependencies(
-                        store,
-                        graphs,
-                        fleet,
-                        cells,
-                        operations,
-                        queries,
-                        tables,
-                        cluster,
-                        egress(configuration),
-                        environment);
-        useCases = new UseCases(parts, configuration.quotas(), configuration.cell().grace());
+        var parts = dependencies(configuration, graphs, operations, environment);
+        useCases =
+                new UseCases(
+                        parts,
+                        configuration.quotas(),
+                        configuration.cell().grace(),
+                        configuration.cell().provider());
         if (restoredDataFolder.isDue()) {
             useCases.transfers().afterRestore();
             restoredDataFolder.complete();
@@ -140,6 +134,24 @@ public final class Node implements AutoCloseable {
         cellHeartbeat.start(useCases, cellClient);
         store.endStartup();
         useCases.sources().start(configuration.workers());
+    }
+
+    private ServiceDependencies dependencies(
+            NodeConfiguration configuration,
+            Graphs graphs,
+            Operations operations,
+            Environment environment) {
+        return new ServiceDependencies(
+                store,
+                graphs,
+                fleet,
+                cells,
+                operations,
+                queries,
+                tables,
+                cluster,
+                egress(configuration),
+                environment);
     }
 
     private Cells cells(
@@ -218,13 +230,16 @@ public final class Node implements AutoCloseable {
         return replica;
     }
 
-    private Volume attach(VolumeId id, Instance joined) {
+    private Volume attach(VolumeId id, Instance joined, CellOptions cell) {
         if (store.transact(tx -> fleet.volume(tx, id)).isEmpty()) {
             var _ =
                     fleet.registerVolume(
                             id,
                             new VolumeSpec(
                                     joined.spec().zone(), joined.spec().tier(), LocalVolumes.NAME));
+        }
+        if (cell.isOnVolume()) {
+            fleet.takeOver(id, joined.id());
         }
         Volume volume = fleet.attach(id, joined);
         var _ = fleet.reportSpace(volume.id());
@@ -260,6 +275,7 @@ public final class Node implements AutoCloseable {
         var types = new ArrayList<OperationType<?>>(queries.operationTypes());
         types.addAll(useCases.operationTypes());
         types.addAll(tables.operationTypes());
+        types.addAll(useCases.cluster().operationTypes());
         return types;
     }
 

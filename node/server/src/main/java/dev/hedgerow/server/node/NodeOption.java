@@ -68,6 +68,16 @@ public enum NodeOption {
             "none",
             "a token",
             "Makes a new node the first one of a [cell](fleet.md). `hedgerow cell create` prints the token. Later starts do not need it."),
+    PROVIDER(
+            "provider",
+            "none",
+            "local:/DIRECTORY or aws:NAME",
+            "Where the fleet gets [volumes](volumes.md). The control cell and all nodes with `on-volume` have the same one."),
+    ON_VOLUME(
+            "on-volume",
+            "false",
+            "true or false",
+            "Whether the node waits for a volume of `provider`, and keeps its data there. With `cell-token` it waits for an empty one, and otherwise it is a spare. `data` then has only the id of the instance."),
     ZONE(
             "zone",
             "local",
@@ -342,7 +352,7 @@ public enum NodeOption {
 
     /** Whether the flag has no value: {@code --insecure}. */
     boolean isFlag() {
-        return this == INSECURE || this == UNSIGNED || this == TLS;
+        return this == INSECURE || this == ON_VOLUME || this == UNSIGNED || this == TLS;
     }
 
     /** Whether its value is never shown. */

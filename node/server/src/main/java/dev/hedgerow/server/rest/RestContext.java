@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.cell.CellRoutes;
+import dev.hedgerow.server.cell.ProviderRoutes;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.limit.Quota;
@@ -106,6 +107,7 @@ public final class RestContext {
         routes.addAll(new TransferRoutes(this).routes());
         routes.addAll(new FleetRoutes(this).routes());
         routes.addAll(new CellRoutes(this).routes());
+        routes.addAll(new ProviderRoutes(this).routes());
         routes.addAll(new ClusterRoutes(this).routes());
         routes.addAll(new TokenRoutes(this).routes());
         routes.addAll(sessions.routes());

@@ -1380,6 +1380,24 @@ paths:
       responses:
         "200": {description: The instances, content: {application/json: {schema: {$ref: "#/components/schemas/InstancePage"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/provider:
+    get:
+      tags: [fleet]
+      operationId: showProvider
+      description: Asks the provider for its instances, volumes and snapshots. It needs no answer of their cells.
+      responses:
+        "200": {description: The provider, content: {application/json: {schema: {$ref: "#/components/schemas/Provider"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/provider/operations:
+    post:
+      tags: [fleet]
+      operationId: startProviderTask
+      description: Replaces an instance, or creates, grows or snapshots a volume. This needs the right to administer the fleet.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ProviderTask"}}}}
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/volumes:
     get:
       tags: [fleet]
@@ -3165,6 +3183,51 @@ components:
         target: {type: string, description: "The node type; `Type.property` if the values are not its keys"}
         rows: {type: integer, description: "The number of rows with a value"}
         matches: {type: integer, description: "The number of values that have a node in the files or in the graph"}
+    Provider:
+      description: "The machines and volumes that the provider has for this fleet."
+      type: object
+      required: [name, instances, volumes, problems]
+      properties:
+        name: {type: string, description: "Its setting; `none` without a provider"}
+        instances: {type: array, items: {$ref: "#/components/schemas/ProviderInstance"}}
+        volumes: {type: array, items: {$ref: "#/components/schemas/ProviderVolume"}}
+        problems: {type: array, items: {type: string}, description: "What an operator has to repair"}
+    ProviderInstance:
+      description: "An instance of the provider."
+      type: object
+      required: [id, handle, zone, state, volumes]
+      properties:
+        id: {type: string}
+        handle: {type: string, description: "The provider's name for it"}
+        zone: {type: string}
+        state: {type: string, enum: [new, spare, attached, stopped], description: "`new` waits for an empty volume, and `spare` for that of another instance"}
+        volumes: {type: array, items: {type: string}}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
+    ProviderTask:
+      description: "A request to change an instance or a volume."
+      type: object
+      required: [kind, target]
+      properties:
+        kind: {type: string, enum: [replace-instance, create-volume, grow-volume, snapshot-volume, delete-snapshot]}
+        target: {type: string, description: "An instance for the first two kinds, and otherwise a volume"}
+        spare: {type: string, description: "For a replacement; any in the zone by default"}
+        gibibytes: {type: integer, description: "The size of a new or grown volume"}
+        snapshot: {type: string, description: "Its name"}
+      additionalProperties: false
+    ProviderVolume:
+      description: "A volume of the provider, with the whole store of a cell."
+      type: object
+      required: [id, handle, zone, gibibytes, epoch, snapshots]
+      properties:
+        id: {type: string}
+        handle: {type: string}
+        zone: {type: string}
+        gibibytes: {type: integer}
+        epoch: {type: integer, description: "Grows with each attachment"}
+        instance: {type: string}
+        cell: {type: string}
+        snapshots: {type: array, items: {$ref: "#/components/schemas/VolumeSnapshot"}}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
     PutSchedule:
       description: "A request to run an action regularly, with either an interval or a cron expression."
       type: object
@@ -3190,7 +3253,7 @@ components:
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "graph.stale", "review.opened", "review.returned", "review.merged", "review.closed", "branch.committed"]}}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "graph.stale", "review.opened", "review.returned", "review.merged", "review.closed", "branch.committed"]}}
         graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
         branch: {type: string, description: "For `branch.committed`; default: `main`"}
       additionalProperties: false
@@ -3981,6 +4044,15 @@ components:
         volumes: {type: array, items: {$ref: "#/components/schemas/Volume"}}
         next: {type: string, description: "The position of the next page, empty on the last one"}
         silentCells: {type: array, items: {type: string}, description: "Did not answer, so their volumes are missing"}
+    VolumeSnapshot:
+      description: "A copy of a volume at one moment. It can be used when its state is `completed`."
+      type: object
+      required: [name, handle, state, createdAt]
+      properties:
+        name: {type: string}
+        handle: {type: string}
+        state: {type: string}
+        createdAt: {type: string, format: date-time}
     Webhook:
       description: "A receiver of events."
       type: object

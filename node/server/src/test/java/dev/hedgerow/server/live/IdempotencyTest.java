@@ -2,6 +2,9 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.machines.Provider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -26,7 +29,9 @@ class IdempotencyTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new LiveServer(folder);
+        server =
+                LiveServer.withFlags(
+                        folder, List.of("--provider", "local:" + folder.resolve("pool")));
         server.towns("towns");
         server.post("/v1/graphs/towns/branches", Map.of("name", "old"));
         server.post("/v1/graphs/towns/branches", Map.of("name", "new"));
@@ -93,6 +98,7 @@ class IdempotencyTest {
         tokens(writes);
         automation(writes);
         sources(writes);
+        volumes(writes);
 
         tables(writes);
         server.towns("spare");
@@ -562,5 +568,18 @@ class IdempotencyTest {
         writes.put(
                 "POST /v1/cells/{cell}/drain",
                 new Write("/v1/cells/far/drain", "", "/v1/cells/control/drain", ""));
+    }
+
+    private void volumes(Map<String, Write> writes) {
+        Provider provider = Provider.of("local:" + folder.resolve("pool"));
+        VolumeId volume = new Ids(server.environment()).volume();
+        provider.create(volume, "local", 1);
+        provider.snapshot(volume, "a", _ -> {});
+        put(
+                writes,
+                "POST /v1/provider/operations",
+                "/v1/provider/operations",
+                Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "a"),
+                Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "b"));
     }
 }

@@ -498,6 +498,12 @@ class OpenapiLiveTest {
             recorded(
                     "createCell",
                     server.post("/v1/cells", Map.of("name", "east", "tier", "small")));
+            recorded("showProvider", server.get("/v1/provider"));
+            recorded(
+                    "startProviderTask",
+                    server.post(
+                            "/v1/provider/operations",
+                            Requests.BODIES.get("POST /v1/provider/operations")));
             recorded("listCells", server.get("/v1/cells"));
             recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
             recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));

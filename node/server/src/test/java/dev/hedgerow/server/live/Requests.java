@@ -131,6 +131,9 @@ final class Requests {
     }
 
     private static void fleet(Map<String, Object> bodies) {
+        bodies.put(
+                "POST /v1/provider/operations",
+                Map.of("kind", "replace-instance", "target", "in_00000000000000000000000000"));
         bodies.put("POST /v1/cells", Map.of("name", "made"));
         bodies.put("POST /v1/cells/{cell}/cordon", "");
         bodies.put("POST /v1/cells/{cell}/uncordon", "");

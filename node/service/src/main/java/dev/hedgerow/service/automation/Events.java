@@ -79,7 +79,8 @@ public final class Events {
                         code.code()));
     }
 
-    private void emit(
+    /** The same for an event of a tenant. */
+    public void emit(
             Transaction tx,
             String tenant,
             Optional<CatalogEntry> graph,

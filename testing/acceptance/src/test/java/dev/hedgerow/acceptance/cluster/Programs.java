@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -83,5 +86,26 @@ final class Programs implements AutoCloseable {
     @Override
     public void close() {
         started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+
+    /** Returns the words that start a node with a changed build in place of its own. */
+    static List<String> changedRelease(Path folder, Mutant change) throws Exception {
+        Path next = folder.resolve("next");
+        try (var programs = new Programs(folder)) {
+            programs.run("cp -R '%s' next".formatted(PackagedNode.distribution()));
+            try (Stream<Path> files = Files.list(next.resolve("lib"))) {
+                String jars =
+                        files.map(Path::toString)
+                                .filter(name -> name.endsWith(".jar"))
+                                .collect(Collectors.joining(":"));
+                change.compile(
+                        jars + ":" + System.getProperty("java.class.path"),
+                        Files.createDirectory(folder.resolve("classes")));
+            }
+            programs.run(
+                    "'%s/bin/jar' uf next/lib/hedgerow-%s.jar -C classes dev"
+                            .formatted(System.getProperty("java.home"), change.module()));
+        }
+        return List.of("sh", "-c", "exec '%s/bin/hedgerow' \"$@\"".formatted(next));
     }
 }

@@ -13,13 +13,10 @@ import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.testsupport.Mutant;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,28 +28,6 @@ final class RollingUpgradeTest {
     private static final Duration RETRIES = Duration.ofMinutes(1);
     @TempDir Path folder;
 
-    /** Returns the words that start a node with the next release in place of its own. */
-    private List<String> nextRelease() throws Exception {
-        Path next = folder.resolve("next");
-        try (var programs = new Programs(folder)) {
-            programs.run("cp -R '%s' next".formatted(PackagedNode.distribution()));
-            try (Stream<Path> files = Files.list(next.resolve("lib"))) {
-                String jars =
-                        files.map(Path::toString)
-                                .filter(name -> name.endsWith(".jar"))
-                                .collect(Collectors.joining(":"));
-                new Mutant("cluster.upkeep.Formats", "NEWEST = 1", "NEWEST = 2")
-                        .compile(
-                                jars + ":" + System.getProperty("java.class.path"),
-                                Files.createDirectory(folder.resolve("classes")));
-            }
-            programs.run(
-                    "'%s/bin/jar' uf next/lib/hedgerow-cluster.jar -C classes dev"
-                            .formatted(System.getProperty("java.home")));
-        }
-        return List.of("sh", "-c", "exec '%s/bin/hedgerow' \"$@\"".formatted(next));
-    }
-
     private static void restart(PackagedNode node, List<String> release) {
         node.keepPort();
         node.close();
@@ -62,7 +37,9 @@ final class RollingUpgradeTest {
 
     @Test
     void membersChangeReleaseAddressAndKeyWithoutAFailedWrite() throws Exception {
-        List<String> next = nextRelease();
+        List<String> next =
+                Programs.changedRelease(
+                        folder, new Mutant("cluster.upkeep.Formats", "NEWEST = 1", "NEWEST = 2"));
         Environment environment = Environment.system();
         try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, environment)) {
             cluster.start();
