@@ -4,7 +4,6 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
-import java.time.Instant;
 
 /**
  * What the layers above know about a graph. Its <em>state</em> is the few rows outside of its
@@ -37,6 +36,6 @@ public interface Cargo {
     /** Frees what this node has derived from a released graph. */
     void evict(String graph);
 
-    /** Whether a copy that was released at this time can be dropped. */
-    boolean mayDrop(int destination, Instant released);
+    /** Whether the retained copy of a completed move can be dropped. */
+    boolean mayDrop(Custody row);
 }

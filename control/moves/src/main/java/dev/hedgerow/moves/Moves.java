@@ -201,6 +201,25 @@ public final class Moves {
         context.put(tx, graphs, epoch, State.RETAINED, owner, Tuple.of());
     }
 
+    /**
+     * The graphs that the other cell has had too, and for which no row says that this cell owns
+     * them.
+     */
+    public static List<String> unclaimed(Reader reader, int other) {
+        var graphs = new ArrayList<String>();
+        for (Reader.Entry each :
+                reader.stream(KeyRange.below(MoveContext.SPACE, Tuple.of("copy")))) {
+            Tuple key = each.key().tuple();
+            if (key.number(2) == other
+                    && MoveContext.governing(reader, key.string(1))
+                            .filter(row -> row.state().isOwner())
+                            .isEmpty()) {
+                graphs.add(key.string(1));
+            }
+        }
+        return graphs;
+    }
+
     /** The cells that have had rows of a graph, as its owner knows them. */
     public static List<Integer> copies(Reader reader, String graph) {
         return MoveContext.copies(reader, graph);
@@ -280,7 +299,7 @@ public final class Moves {
 
     private void attempt(Custody row) {
         try {
-            if (row.state() != State.RETAINED || context.cargo().mayDrop(row.peer(), row.since())) {
+            if (row.state() != State.RETAINED || context.cargo().mayDrop(row)) {
                 step(row);
             }
         } catch (HedgerowException e) {

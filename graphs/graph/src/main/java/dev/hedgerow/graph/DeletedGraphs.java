@@ -200,4 +200,9 @@ public final class DeletedGraphs {
     public void adopt(Transaction tx, CatalogEntry entry) {
         graphs.takeName(tx, entry, entry.name());
     }
+
+    /** When a graph was last created, renamed, undeleted or received. */
+    public Instant changed(GraphId id) {
+        return store.transact(tx -> tx.get(Graphs.graphKey(id))).orElseThrow().stamp().instant();
+    }
 }

@@ -29,7 +29,9 @@ import dev.hedgerow.service.move.EraseCopy;
 import dev.hedgerow.service.move.GraphCargo;
 import dev.hedgerow.service.move.MoveGraph;
 import dev.hedgerow.service.move.RestoredCell;
+import dev.hedgerow.service.move.RetainedCopies;
 import dev.hedgerow.service.retention.Erase;
+import dev.hedgerow.service.retention.GraphDeletion;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,6 +72,7 @@ public final class TransferUseCases {
             IdempotentExecutor once,
             GraphUseCases graphs,
             Erase erase,
+            GraphDeletion deletion,
             Actions actions) {
         this.parts = parts;
         this.authorizer = authorizer;
@@ -80,23 +83,24 @@ public final class TransferUseCases {
         Path data =
                 Objects.requireNonNull(
                         parts.graphs().temporaryFolder().toAbsolutePath().getParent());
+        graphBackup = new GraphBackup(parts, GraphUseCases.attachments());
         moves =
                 new Moves(
                         link.self(),
                         parts.store(),
-                        new GraphCargo(parts),
+                        new GraphCargo(parts, new RetainedCopies(parts, graphBackup)::mayDrop),
                         (cell, message) -> link.call(cell, MOVES, message),
                         Moves.Settings.standard(data.toFile()::getUsableSpace),
                         parts.environment());
         link.serve(MOVES, moves::handle);
-        restored = new RestoredCell(parts, moves);
+        restored = new RestoredCell(parts, moves, deletion);
         hibernation = new Hibernation(parts);
         move = new MoveGraph(parts, moves, hibernation);
         eraseCopy = new EraseCopy(parts, moves, hibernation);
         erase.alsoIn(eraseCopy::everywhere);
         hibernate = new HibernateGraph(parts, hibernation, graphs::outline);
         idle = new IdleGraphs(parts, hibernate);
-        graphBackup = new GraphBackup(parts, GraphUseCases.attachments());
+
         cellBackup = new CellBackup(parts);
         parts.graphs()
                 .onUse(graph -> {

@@ -131,7 +131,7 @@ public final class UseCases {
                         checks,
                         promotions);
         sources = new SourceUseCases(parts, authorizer, once, refresh, actions);
-        transfers = new TransferUseCases(parts, authorizer, once, graphs, erase, actions);
+        transfers = new TransferUseCases(parts, authorizer, once, graphs, erase, deletion, actions);
         automation = new AutomationUseCases(parts, authorizer, once, operations, actions);
     }
 

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -322,20 +323,38 @@ final class MovesTest {
     }
 
     @Test
-    void restoredCellGivesUpAGraphThatHasMovedSinceItsBackup() throws IOException {
+    void restoredCellFollowsWhatHasHappenedSinceItsBackup() throws IOException {
         fleet.create("shop", "east");
         fleet.create("kept", "east");
+        fleet.create("gone", "east");
+        fleet.create("arrived", "west");
+        ok(fleet.create("child", Map.of("parent", "shop")));
         Path backup = folder.resolve("backup");
         ok(fleet.cell("east").post("/v1/backup", Map.of("folder", backup.toString())));
         move("shop", "west");
         ok(query(control, "shop", "CREATE (:Town {code: 'later'})"));
+        done(control, control.delete("/v1/graphs/child"));
+        move("shop", "control");
+        ok(control.post("/v1/graphs/child/undelete", Map.of()));
+        ok(query(control, "child", "CREATE (:Town {code: 'alone'})"));
+        ok(control.post("/v1/graphs/kept/rename", Map.of("name", "old")));
+        ok(fleet.create("kept", Map.of("cell", "west")));
+        done(control, control.delete("/v1/graphs/gone?purge=true"));
+        move("arrived", "east");
         fleet.stop("east");
         Files.move(folder.resolve("east/data"), folder.resolve("lost"));
         RestoredDataFolder.restore(backup, folder.resolve("east/data"), false);
         Files.copy(folder.resolve("lost/token"), folder.resolve("east/data/token"));
         fleet.start("east");
         assertThat(towns(fleet.cell("east"), "shop")).isEqualTo("later shop");
-        assertThat(towns(fleet.cell("east"), "kept")).isEqualTo("kept");
+        assertThat(
+                        Stream.of("old", "kept", "gone", "child")
+                                .map(graph -> towns(fleet.cell("east"), graph)))
+                .containsExactly("kept", "", "graph_not_found", "alone");
+        LiveServer west = fleet.cell("west");
+        await(west, () -> !west.get("/v1/backups?graph=arrived").json().get("backups").isEmpty());
+        ok(west.post("/v1/restores", Map.of("graph", "arrived", "name", "saved")));
+        assertThat(towns(control, "saved")).isEqualTo("arrived");
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.operations.Progress;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -18,6 +17,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -53,7 +53,7 @@ public record BackupSeries(Egress.Archive archive, String directory) {
      * The result of a backup, with the bytes of all chunks and of the uploaded ones before
      * compression.
      */
-    record Written(String backup, long bytes, long uploadedBytes) {}
+    public record Written(String backup, long bytes, long uploadedBytes) {}
 
     public static BackupSeries ofCell(Egress.Archive archive, int cell) {
         return new BackupSeries(archive, "cells/" + cell);
@@ -138,7 +138,7 @@ public record BackupSeries(Egress.Archive archive, String directory) {
     Written write(
             String owner,
             Instant at,
-            Progress progress,
+            LongConsumer progress,
             Consumer<BiConsumer<String, byte[]>> content) {
         ArchiveFiles chunks = chunks(owner);
         List<String> earlier =
@@ -154,7 +154,7 @@ public record BackupSeries(Egress.Archive archive, String directory) {
         var bytes = new AtomicLong();
         var uploaded = new AtomicLong();
         content.accept((label, chunk) -> {
-            progress.at(bytes.addAndGet(chunk.length), "bytes");
+            progress.accept(bytes.addAndGet(chunk.length));
             String sum = ArchiveFiles.sha256(chunk);
             if (shared.add(sum)
                     || (Character.digit(sum.charAt(0), SCRUB) == last.number() % SCRUB
@@ -185,7 +185,7 @@ public record BackupSeries(Egress.Archive archive, String directory) {
             }
         }
         garbage.forEach(each -> {
-            progress.check();
+            progress.accept(bytes.get());
             chunks.location().delete(each);
         });
         return new Written(id, bytes.get(), uploaded.get());

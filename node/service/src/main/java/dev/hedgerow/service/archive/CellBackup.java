@@ -66,7 +66,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
 
     /** Whether a cell has begun a complete backup after this time, or schedules none. */
     public static boolean covers(CellLink link, int cell, Instant time) {
-        return link.topology().peer(cell).isEmpty() || link.call(cell, COVERS, time.plus(SKEW));
+        return link.call(cell, COVERS, time.plus(SKEW));
     }
 
     /**
@@ -117,7 +117,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                                 series.write(
                                         owner,
                                         parts.store().time(),
-                                        steps.progress(),
+                                        bytes -> steps.progress().at(bytes, "bytes"),
                                         pieces -> {
                                             try {
                                                 checkpoint(series, pieces);

@@ -22,6 +22,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 
 /**
  * Operation that adds the dump of a graph to its {@link BackupSeries}. The data of each line is a
@@ -64,43 +66,46 @@ public record GraphBackup(ServiceDependencies parts, List<Graphs.Attachment> att
     @Override
     public void run(Request request, Steps steps) {
         Graph graph = parts.graphs().open(new GraphId(request.graph()));
-        var series =
-                BackupSeries.ofGraph(
-                        parts.egress().archive(), graph.entry().tenant(), graph.entry().name());
-        steps.commit("announce", tx -> Copies.recordSeries(tx, graph.id(), series.directory()));
+        steps.commit(
+                "announce", tx -> Copies.recordSeries(tx, graph.id(), series(graph).directory()));
         BackupSeries.Written written =
                 steps.run(
                         "upload",
                         BackupSeries.Written.class,
                         () ->
-                                series.write(
-                                        request.graph(),
+                                write(
+                                        graph,
                                         parts.store().time(),
-                                        steps.progress(),
-                                        pieces ->
-                                                parts.graphs()
-                                                        .dump(
-                                                                graph,
-                                                                attachments,
-                                                                line -> {
-                                                                    // number and running checksum
-                                                                    // of a page differ from dump to
-                                                                    // dump
-                                                                    String text =
-                                                                            new String(
-                                                                                    line, US_ASCII);
-                                                                    int data =
-                                                                            text.lastIndexOf(':');
-                                                                    pieces.accept(
-                                                                            text.substring(0, data),
-                                                                            (text.substring(data)
-                                                                                            + "\n")
-                                                                                    .getBytes(
-                                                                                            US_ASCII));
-                                                                })));
+                                        bytes -> steps.progress().at(bytes, "bytes")));
         steps.commit(
                 "record", tx -> LAST.put(tx, request.graph(), BackupSeries.time(written.backup())));
         steps.output(written);
+    }
+
+    private BackupSeries series(Graph graph) {
+        return BackupSeries.ofGraph(
+                parts.egress().archive(), graph.entry().tenant(), graph.entry().name());
+    }
+
+    /**
+     * @param progress receives the bytes so far
+     */
+    public BackupSeries.Written write(Graph graph, Instant at, LongConsumer progress) {
+        return series(graph)
+                .write(
+                        graph.id().value(),
+                        at,
+                        progress,
+                        pieces ->
+                                parts.graphs()
+                                        .dump(graph, attachments, line -> split(line, pieces)));
+    }
+
+    /** Number and running checksum of a page differ from dump to dump. */
+    private static void split(byte[] line, BiConsumer<String, byte[]> pieces) {
+        String text = new String(line, US_ASCII);
+        int data = text.lastIndexOf(':');
+        pieces.accept(text.substring(0, data), (text.substring(data) + "\n").getBytes(US_ASCII));
     }
 
     /** The dump in a backup, downloaded as it is read. */

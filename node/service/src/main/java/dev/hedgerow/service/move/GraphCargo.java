@@ -7,12 +7,12 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.moves.Cargo;
+import dev.hedgerow.moves.Custody;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Releases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
-import dev.hedgerow.service.archive.CellBackup;
 import dev.hedgerow.service.archive.GraphBackup;
 import dev.hedgerow.service.archive.Hibernation;
 import dev.hedgerow.service.automation.Webhook;
@@ -24,10 +24,10 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +36,13 @@ import java.util.stream.Stream;
  * Everything that belongs to a graph. Its state is {@code (catalog entry, schedules, webhooks,
  * source)}.
  */
-public record GraphCargo(ServiceDependencies parts) implements Cargo {
+public record GraphCargo(ServiceDependencies parts, Predicate<Custody> isObsolete)
+        implements Cargo {
+    /** For callers that drop no copies. */
+    GraphCargo(ServiceDependencies parts) {
+        this(parts, _ -> false);
+    }
+
     @Override
     public Transfers.Extent extent(String graph) {
         return extentOf(graph);
@@ -191,8 +197,8 @@ public record GraphCargo(ServiceDependencies parts) implements Cargo {
     }
 
     @Override
-    public boolean mayDrop(int destination, Instant released) {
-        return CellBackup.covers(parts.cells().link(), destination, released);
+    public boolean mayDrop(Custody row) {
+        return isObsolete.test(row);
     }
 
     /** Ends what a backup had in flight for a graph that this cell no longer owns. */

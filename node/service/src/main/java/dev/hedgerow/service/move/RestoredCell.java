@@ -3,11 +3,15 @@ package dev.hedgerow.service.move;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Topology;
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.retention.GraphDeletion;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,33 +27,47 @@ public final class RestoredCell {
             new CellLink.Method<>("move.claims", Integer.class, Claims.class);
     private static final int PAGE = 1_000;
 
+    /** The epoch of a graph that has never moved as a root. */
+    static final long UNMOVED = 0;
+
     private final ServiceDependencies parts;
     private final Moves moves;
+    private final GraphDeletion deletion;
     private final CellLink link;
 
     record Claim(List<String> graphs, long epoch) {}
 
-    /** The graphs that a cell owns, and that the asking cell has had. */
-    record Claims(List<Claim> all) {}
+    /**
+     * @param owned by the cell that answers, and known to the one that asks
+     * @param retained copies of what has moved to the one that asks
+     */
+    record Claims(List<Claim> owned, List<Claim> retained) {}
 
-    public RestoredCell(ServiceDependencies parts, Moves moves) {
+    public RestoredCell(ServiceDependencies parts, Moves moves, GraphDeletion deletion) {
         this.parts = parts;
         this.moves = moves;
+        this.deletion = deletion;
         link = parts.cells().link();
-        link.serve(
-                CLAIMS,
-                cell -> {
-                    try (var now = parts.store().snapshot()) {
-                        return new Claims(
-                                Moves.custodies(now).stream()
-                                        .filter(row ->
-                                                row.state().isOwner()
-                                                        && Moves.copies(now, row.root())
-                                                                .contains(cell))
-                                        .map(row -> new Claim(row.graphs(), row.epoch()))
-                                        .toList());
-                    }
-                });
+        link.serve(CLAIMS, this::answer);
+    }
+
+    private Claims answer(int cell) {
+        var claims = new Claims(new ArrayList<>(), new ArrayList<>());
+        try (var now = parts.store().snapshot()) {
+            for (Custody row : Moves.custodies(now)) {
+                var claim = new Claim(row.graphs(), row.epoch());
+                if (row.state().isOwner() && Moves.copies(now, row.root()).contains(cell)) {
+                    claims.owned().add(claim);
+                } else if (row.state() == Custody.State.RETAINED && row.peer() == cell) {
+                    claims.retained().add(claim);
+                }
+            }
+            // subgraphs that have stayed behind when their parent moved on
+            Moves.unclaimed(now, cell).stream()
+                    .filter(graph -> new GraphCargo(parts).exists(now, graph))
+                    .forEach(graph -> claims.owned().add(new Claim(List.of(graph), UNMOVED)));
+        }
+        return claims;
     }
 
     /**
@@ -69,9 +87,12 @@ public final class RestoredCell {
         if (link.isControl()) {
             return;
         }
-        parts.store().transact(tx -> parts.graphs().all(tx.snapshot()).toList()).stream()
-                .gather(Gatherers.windowFixed(PAGE))
-                .flatMap(page -> parts.cells().directory().read(page).stream())
+        List<Placement> rows =
+                parts.store().transact(tx -> parts.graphs().all(tx.snapshot()).toList()).stream()
+                        .gather(Gatherers.windowFixed(PAGE))
+                        .flatMap(page -> parts.cells().directory().read(page).stream())
+                        .toList();
+        rows.stream()
                 .filter(row ->
                         silent.contains(row.cell())
                                 || (row.cell() != link.self()
@@ -83,11 +104,21 @@ public final class RestoredCell {
                             "The graph '%s' has left this cell since the backup, and cell %d does not confirm that it has it. Start this node again when that cell answers"
                                     .formatted(row.name(), row.cell()));
                 });
+        // the registry can be from an even older backup
+        var catalog = new DeletedGraphs(parts.store(), parts.graphs());
+        follow(
+                rows.stream()
+                        .filter(row -> row.changed() > catalog.changed(row.graph()).toEpochMilli())
+                        .toList());
     }
 
     private List<Claim> claims(Topology.Peer peer, Set<Integer> silent) {
         try {
-            return link.call(peer.number(), CLAIMS, link.self()).all();
+            Claims claims = link.call(peer.number(), CLAIMS, link.self());
+            claims.retained().stream()
+                    .filter(claim -> !RetainedCopies.hasReceived(parts.store(), claim))
+                    .forEach(claim -> salvage(peer, claim));
+            return claims.owned();
         } catch (HedgerowException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -116,5 +147,49 @@ public final class RestoredCell {
                         return here;
                     });
         }
+    }
+
+    private void salvage(Topology.Peer peer, Claim claim) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The backup lacks the graphs {0}. The cell {1} writes its copy to its archive location",
+                claim.graphs(),
+                peer.name());
+        try {
+            var _ = link.call(peer.number(), RetainedCopies.SALVAGE, claim.graphs().getFirst());
+        } catch (HedgerowException _) {
+            // that cell does it before it drops the copy
+        }
+    }
+
+    /**
+     * Repeats the deletions and renames since the backup, because other cells can have taken the
+     * names.
+     */
+    private void follow(List<Placement> rows) {
+        for (Placement row : rows) {
+            if (!row.state().isLive()) {
+                parts.store()
+                        .transact(tx -> {
+                            deletion.repeat(
+                                    tx,
+                                    parts.graphs().entry(tx, row.graph()),
+                                    row.state() == Placement.State.PURGED);
+                            return row;
+                        });
+            }
+        }
+        List<Placement> renamed =
+                rows.stream()
+                        .filter(row ->
+                                row.state().isLive()
+                                        && !parts.graphs()
+                                                .entry(row.graph())
+                                                .name()
+                                                .equals(row.name()))
+                        .toList();
+        // two graphs can have swapped their names
+        renamed.forEach(row -> parts.graphs().rename(row.graph(), "restored/" + row.graph()));
+        renamed.forEach(row -> parts.graphs().rename(row.graph(), row.name()));
     }
 }

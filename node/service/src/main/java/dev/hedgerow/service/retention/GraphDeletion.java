@@ -136,6 +136,11 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     }
 
     private void abandon(Transaction tx, CatalogChanges.Change change, CatalogEntry graph) {
+        abandon(tx, graph);
+        change.record(tx, LocalCatalog.intent(graph, graph.name(), Placement.State.PURGED));
+    }
+
+    private void abandon(Transaction tx, CatalogEntry graph) {
         deleted.abandon(tx, graph);
         tx.deleteRange(GraphBackup.keys(graph.id().value()));
         Hibernation.abandon(tx, parts.store(), graph.id());
@@ -143,7 +148,6 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
         Webhook.all(tx, graph.tenant()).stream()
                 .filter(webhook -> webhook.graph().equals(Optional.of(graph.id().value())))
                 .forEach(webhook -> webhook.delete(tx));
-        change.record(tx, LocalCatalog.intent(graph, graph.name(), Placement.State.PURGED));
     }
 
     private OperationId enqueue(
@@ -237,6 +241,22 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
                                                 .map(_ ->
                                                         remove(tx, change, graph.entry(), origin)));
             }
+        }
+    }
+
+    /** Deletes a graph of a restored cell that the registry has as deleted or purged already. */
+    public void repeat(Transaction tx, CatalogEntry graph, boolean isPurged) {
+        deleteNow(tx, graph, ORIGIN.actor());
+        if (isPurged) {
+            abandon(tx, graph);
+            var _ =
+                    parts.operations()
+                            .enqueue(
+                                    tx,
+                                    erase,
+                                    new Erase.Request(
+                                            graph.id().value(), graph.name(), "", "the graph"),
+                                    Origin.of(ORIGIN.actor(), graph.tenant()));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.simulation.cells;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.moves.Cargo;
+import dev.hedgerow.moves.Custody;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -10,7 +11,6 @@ import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
-import java.time.Instant;
 import java.util.List;
 
 /** A graph of plain rows. Its state is one counter, which the seal does not cover. */
@@ -66,7 +66,7 @@ final class TestCargo implements Cargo {
     public void evict(String graph) {}
 
     @Override
-    public boolean mayDrop(int destination, Instant released) {
+    public boolean mayDrop(Custody row) {
         return isBackedUp;
     }
 

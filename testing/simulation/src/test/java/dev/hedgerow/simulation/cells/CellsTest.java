@@ -139,10 +139,7 @@ final class CellsTest {
                             "to raise a throwable"),
                     new Case(
                             "drop after a backup",
-                            new Mutant(
-                                    "moves.Moves",
-                                    "context.cargo().mayDrop(row.peer(), row.since())",
-                                    "true"),
+                            new Mutant("moves.Moves", "context.cargo().mayDrop(row)", "true"),
                             "copyStaysUntilTheDestinationHasABackup",
                             "before the backup"),
                     new Case(
