@@ -44,6 +44,7 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
     assert not shop.wake().hibernated
     made = shop.back_up().wait().output["backup"]
     with hedgerow.connect() as client:
+        assert client.back_up_cell().wait().output["backup"] == client.backups()[0].id
         assert client.backups(shop.name)[0].id == made
         copy = client.restore_backup(shop.name, backup=made, name=shop.name + "-restored")
         assert copy.info().commit == shop.info().commit

@@ -61,6 +61,11 @@ class Client:
         found = pages(self._transport, path("deleted-graphs"), "graphs")
         return [build(DeletedGraph, each) for each in found]
 
+    def back_up_cell(self, *, key: str | None = None) -> Operation:
+        """Backs the server's cell up to the archive location now."""
+        call = Call("POST", path("backups"), key=key or new_key())
+        return operation_of(self._transport, self._transport.json(call))
+
     def backups(self, graph: str | None = None) -> list[ArchivedBackup]:
         """The archived backups of a graph's name, or of the server's cell, newest first."""
         found = self._transport.json(Call("GET", path("backups"), {"graph": graph}))

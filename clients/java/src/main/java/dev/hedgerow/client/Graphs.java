@@ -257,4 +257,9 @@ public final class Graphs {
     public Graph restoreBackup(Graph.RestoreBackup request) {
         return transport.post("/v1/restores", request, null, Graph.class);
     }
+
+    /** Starts an incremental backup of the node's cell in the archive location. */
+    public Operation backUpCell() {
+        return transport.post("/v1/backups", null, null, Operation.class);
+    }
 }

@@ -4,4 +4,9 @@ package dev.hedgerow.moves;
 @FunctionalInterface
 public interface CellCalls {
     byte[] call(int cell, byte[] message);
+
+    /** Whether the operator has removed a cell for good. It must never be a guess. */
+    default boolean isRemoved(int cell) {
+        return false;
+    }
 }

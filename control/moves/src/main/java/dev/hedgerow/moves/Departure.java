@@ -19,7 +19,10 @@ final class Departure {
 
     private static final int PASSES_MAX = 8;
     private static final int STAGES_MAX = 5;
-    private static final Duration BUSY_MAX = Duration.ofMinutes(10);
+
+    /** Other moves wait meanwhile. The time of the copy is added, because giving up wastes it. */
+    private static final Duration BUSY_MAX = Duration.ofSeconds(30);
+
     private static final Duration BUSY_PAUSE = Duration.ofMillis(50);
     private static final Duration REPORT = Duration.ofSeconds(1);
 
@@ -51,17 +54,17 @@ final class Departure {
                 .bool(0)) {
             report();
         }
+        long begun = clock.nanos();
         long paused;
         try (Transfers.Export export = context.transfers().export(context.extents(row))) {
             catchUp(export);
             context.reached(Moves.Step.COPIED);
-            Deadline deadline = clock.deadline(BUSY_MAX);
+            Deadline deadline = clock.deadline(BUSY_MAX.plusNanos(clock.nanos() - begun));
             for (paused = clock.nanos(); !seal(); paused = clock.nanos()) {
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(
                             Failure.LOCKED,
-                            "Operations or bulk loads have kept the graph busy for %d minutes: wait for them, or cancel them"
-                                    .formatted(BUSY_MAX.toMinutes()));
+                            "Operations, bulk loads or undelivered events keep the graph busy: wait for them, or cancel them");
                 }
                 clock.sleep(BUSY_PAUSE);
                 report();

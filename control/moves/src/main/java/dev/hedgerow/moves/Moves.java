@@ -318,9 +318,17 @@ public final class Moves {
                                 "The move made no progress, so cell %d keeps the graph; try again"
                                         .formatted(context.cell()));
             }
-            case RELEASED -> sender.handOver(row);
+            case RELEASED -> {
+                if (context.calls().isRemoved(row.peer())) {
+                    change(row, State.RETAINED, _ -> {});
+                } else {
+                    sender.handOver(row);
+                }
+            }
             case CLEARING, IMPORTING, STAGED -> {
-                if (status(row.peer(), row.root(), row.epoch()) instanceof MoveStatus.Aborted) {
+                if (context.calls().isRemoved(row.peer())
+                        || status(row.peer(), row.root(), row.epoch())
+                                instanceof MoveStatus.Aborted) {
                     hide(row);
                 }
             }

@@ -149,12 +149,11 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
 
     /** {@code backup fetch CELL[/ID] BACKUP} with flags as of {@code up}. */
     private static String fetch(List<String> words) {
-        if (words.size() < 3
-                || !words.get(1).matches("\\d{1,6}(/.+)?")
-                || !PrivateFolders.isEmpty(Path.of(words.get(2)))) {
+        if (words.size() < 3 || !PrivateFolders.isEmpty(Path.of(words.get(2)))) {
+
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "Expected 'hedgerow backup fetch CELL[/ID] BACKUP' with the number of a cell, and a new or empty directory");
+                    "Expected 'hedgerow backup fetch CELL[/ID] BACKUP' with the name of a cell, and a new or empty directory");
         }
         var configuration =
                 ConfigurationReader.read(words.subList(3, words.size()), System.getenv());
@@ -164,7 +163,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         String id =
                 TransferUseCases.fetch(
                         configuration.egress().archive(),
-                        Integer.parseInt(parts[0]),
+                        parts[0],
                         Stream.of(parts).skip(1).findFirst(),
                         folder);
         return "Fetched %s, %,d bytes. Continue with: hedgerow backup restore %s --data DIR"

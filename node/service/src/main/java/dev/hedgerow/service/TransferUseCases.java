@@ -27,6 +27,7 @@ import dev.hedgerow.service.export.ExportGraph;
 import dev.hedgerow.service.move.Chore;
 import dev.hedgerow.service.move.EraseCopy;
 import dev.hedgerow.service.move.GraphCargo;
+import dev.hedgerow.service.move.LinkCalls;
 import dev.hedgerow.service.move.MoveGraph;
 import dev.hedgerow.service.move.RestoredCell;
 import dev.hedgerow.service.move.RetainedCopies;
@@ -44,7 +45,7 @@ import java.util.function.Function;
 
 /** What takes a graph out of its cell: moves, hibernation, backups and exports. */
 public final class TransferUseCases {
-    private static final String MOVES = "move.message";
+
     private static final Duration WAKE_WAIT = Duration.ofSeconds(20);
     private static final Duration IDLE = Duration.ofMinutes(1);
 
@@ -89,10 +90,10 @@ public final class TransferUseCases {
                         link.self(),
                         parts.store(),
                         new GraphCargo(parts, new RetainedCopies(parts, graphBackup)::mayDrop),
-                        (cell, message) -> link.call(cell, MOVES, message),
+                        LinkCalls.open(parts),
                         Moves.Settings.standard(data.toFile()::getUsableSpace),
                         parts.environment());
-        link.serve(MOVES, moves::handle);
+        link.serve(LinkCalls.METHOD, moves::handle);
         restored = new RestoredCell(parts, moves, deletion);
         hibernation = new Hibernation(parts);
         move = new MoveGraph(parts, moves, hibernation);
@@ -305,6 +306,13 @@ public final class TransferUseCases {
         return enqueue(principal, key, "back up " + id, graphBackup, new GraphBackup.Request(id));
     }
 
+    /** Starts a backup of this cell, outside of its schedule. */
+    public OperationId backUpCell(Principal principal, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up a cell");
+        var _ = archive.open("cells");
+        return enqueue(principal, key, "back up the cell", cellBackup, new CellBackup.Request());
+    }
+
     /** A backup in the archive location. */
     public record Archived(String id, Instant at) {}
 
@@ -318,7 +326,7 @@ public final class TransferUseCases {
         }
         return graph
                 .map(name -> BackupSeries.ofGraph(archive, principal.tenant(), name))
-                .orElseGet(() -> BackupSeries.ofCell(archive, parts.cells().link().self()))
+                .orElseGet(() -> BackupSeries.ofCell(archive, CellBackup.name(parts)))
                 .list()
                 .stream()
                 .map(id -> new Archived(id, BackupSeries.time(id)))
@@ -345,7 +353,7 @@ public final class TransferUseCases {
 
     /** Downloads a backup of a cell into an empty directory, without a node. Returns its id. */
     public static String fetch(
-            Egress.Archive archive, int cell, Optional<String> backup, Path folder) {
+            Egress.Archive archive, String cell, Optional<String> backup, Path folder) {
         var series = BackupSeries.ofCell(archive, cell);
         String id = series.require(backup);
         CellBackup.fetch(series, id, folder);

@@ -114,10 +114,15 @@ public final class BackupCommands {
             @Parameters(
                             paramLabel = "CELL[/ID]",
                             description =
-                                    "The cell's number, 0 without a fleet. Default ID: the newest")
+                                    "The cell's name, 'control' without a fleet. Default ID: the newest")
                     String backup,
             @Parameters(paramLabel = "BACKUP", description = "A new or empty directory")
                     Path directory) {
         return LauncherCommands.needsLauncher("backup fetch " + backup + " " + directory);
+    }
+
+    @Command(name = "cell", description = "Back up the server's cell to the archive location now")
+    int cell() {
+        return OperationCommands.watch(session, session.node().graphs().backUpCell().id());
     }
 }

@@ -54,7 +54,8 @@ public final class OperationOutputs {
     }
 
     private static boolean isEmpty(JsonNode report) {
-        return report.path("removed").path("row versions").asLong(0) == 0;
+        return !report.path("erased").asString().equals("the graph")
+                && report.path("removed").path("row versions").asLong(0) == 0;
     }
 
     private static void printErasure(Terminal terminal, JsonNode report) {

@@ -186,6 +186,15 @@ paths:
         "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/backups:
+    post:
+      tags: [graphs]
+      operationId: backUpCell
+      description: |
+        Backs the cell of this node up to the archive location now, incrementally.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
     get:
       tags: [graphs]
       operationId: listBackups

@@ -299,7 +299,7 @@ final class ArchivesTest {
         List<String> flags = List.of("--archive-location", folder.resolve("archive").toString());
         TransferUseCases.fetch(
                 ConfigurationReader.read(flags, Map.of()).egress().archive(),
-                0,
+                "control",
                 Optional.empty(),
                 folder.resolve("fetched"));
         RestoredDataFolder.restore(folder.resolve("fetched"), folder.resolve("new/data"), false);

@@ -544,6 +544,7 @@ class IdempotencyTest {
                     graph + action,
                     new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
         }
+        writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backup", ""));
         put(
                 writes,
                 "POST /v1/restores",

@@ -580,6 +580,7 @@ class OpenapiLiveTest {
             String graph = "/v1/graphs/idle";
             server.towns("idle");
             server.ended(recorded("backUpGraph", server.post(graph + "/backup", null)).text("id"));
+            server.ended(recorded("backUpCell", server.post("/v1/backups", null)).text("id"));
             recorded("listBackups", server.get("/v1/backups?graph=idle"));
             recorded(
                     "restoreBackup",

@@ -150,6 +150,7 @@ final class Requests {
         List.of("", "/plan")
                 .forEach(plan ->
                         bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
+        bodies.put("POST /v1/backups", "");
         bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
     }
 }

@@ -55,7 +55,7 @@ public record BackupSeries(Egress.Archive archive, String directory) {
      */
     public record Written(String backup, long bytes, long uploadedBytes) {}
 
-    public static BackupSeries ofCell(Egress.Archive archive, int cell) {
+    public static BackupSeries ofCell(Egress.Archive archive, String cell) {
         return new BackupSeries(archive, "cells/" + cell);
     }
 

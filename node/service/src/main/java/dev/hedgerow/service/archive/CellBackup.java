@@ -70,7 +70,8 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
     }
 
     /**
-     * Creates or removes the schedule, as the settings of this node say.
+     * Creates or removes the schedule, as the settings of this node say. A node without any archive
+     * location has probably lost its settings, so there the schedule stays, and fails visibly.
      *
      * @param id of the cluster, or of a node that runs alone
      */
@@ -86,7 +87,11 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                             new Schedule.Plan(
                                     archive.backupInterval().get(), Schedule.Overlap.SKIP, 1_000),
                             origin);
-        } else if (schedules.find(KIND).isPresent()) {
+            if (last(parts.store()).isEmpty()
+                    && !parts.operations().inFlight(targets(new Request()).getFirst())) {
+                var _ = parts.operations().enqueue(this, new Request(), origin);
+            }
+        } else if (archive.address().isPresent() && schedules.find(KIND).isPresent()) {
             schedules.remove(KIND);
         }
     }
@@ -108,7 +113,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
 
     @Override
     public void run(Request request, Steps steps) {
-        var series = BackupSeries.ofCell(archive, parts.cells().link().self());
+        var series = BackupSeries.ofCell(archive, name(parts));
         BackupSeries.Written written =
                 steps.run(
                         "upload",
@@ -187,5 +192,11 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                 throw HedgerowException.ofFile(e, "Cannot write " + file);
             }
         }
+    }
+
+    /** The name of this cell. */
+    public static String name(ServiceDependencies parts) {
+        CellLink link = parts.cells().link();
+        return link.topology().peer(link.self()).orElseGet(() -> link.peer(link.self())).name();
     }
 }

@@ -6,8 +6,8 @@
  * hibernated/GRAPH/ATTEMPT/N                          page N of the graph's versions
  * graphs/TENANT/NAME/backups/GRAPH/TIME.json          the manifest of a dump
  * graphs/TENANT/NAME/chunks/GRAPH/SHA-256
- * cells/NUMBER/backups/CLUSTER/TIME.json              the manifest of a backup of the store
- * cells/NUMBER/chunks/CLUSTER/SHA-256
+ * cells/NAME/backups/CLUSTER/TIME.json              the manifest of a backup of the store
+ * cells/NAME/chunks/CLUSTER/SHA-256
  * </pre>
  *
  * <p>Pages and chunks are compressed with gzip. Subspace 32 has records as JSON:

@@ -258,7 +258,12 @@ public final class MoveGraph implements OperationType<MoveGraph.Request> {
     public boolean settle() {
         Map<String, Plan> open = OPEN.all(store);
         open.forEach((root, plan) -> {
-            if (!parts.operations().inFlight(target(root))) {
+            if (LinkCalls.isRemoved(parts, plan.from())) {
+                store.transact(tx -> {
+                    OPEN.find(tx, root).filter(plan::equals).ifPresent(_ -> OPEN.delete(tx, root));
+                    return root;
+                });
+            } else if (!parts.operations().inFlight(target(root))) {
                 try {
                     var _ = publish(plan, moves.abort(plan.from(), root, plan.epoch()));
                 } catch (HedgerowException _) {

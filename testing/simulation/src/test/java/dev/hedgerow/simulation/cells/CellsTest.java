@@ -8,6 +8,8 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.CellCalls;
 import dev.hedgerow.moves.MoveStatus;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.simulation.Scenarios;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Moves between cells, and a mutant for each of their protections. */
@@ -257,6 +260,7 @@ final class CellsTest {
         final Store source;
         final MemoryDisk disk;
         final Clock clock;
+        boolean isCut;
 
         Pair(SimulatedWorld world, Duration skew, Failpoints<Moves.Step> steps) {
             clock = world.outside().clock();
@@ -277,7 +281,22 @@ final class CellsTest {
                                 cells.size(),
                                 store,
                                 cargo,
-                                (cell, message) -> cells.get(cell).handle(message),
+                                new CellCalls() {
+                                    final int self = cells.size();
+
+                                    @Override
+                                    public byte[] call(int cell, byte[] message) {
+                                        if (isCut && cell != self) {
+                                            throw HedgerowException.of(Failure.UNAVAILABLE);
+                                        }
+                                        return cells.get(cell).handle(message);
+                                    }
+
+                                    @Override
+                                    public boolean isRemoved(int cell) {
+                                        return isCut;
+                                    }
+                                },
                                 settings,
                                 world.outside()));
             }
@@ -340,6 +359,20 @@ final class CellsTest {
             disks.add(pair.disk);
             assertThat(pair.move()).extracting("failure").isEqualTo(expected);
             pair.write();
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PREPARED", "RELEASED"})
+    void moveEndsWhenTheOtherCellIsRemoved(Moves.Step last) {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var pairs = new ArrayList<Pair>();
+            var pair =
+                    new Pair(world, Duration.ZERO, step -> pairs.getFirst().isCut |= step == last);
+            pairs.add(pair);
+            pair.move();
+            assertThat(pair.cells).noneMatch(each -> each.settle(true));
         });
     }
 }

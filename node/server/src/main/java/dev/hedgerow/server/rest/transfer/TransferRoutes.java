@@ -22,6 +22,7 @@ public record TransferRoutes(RestContext context) {
                 Route.post("/v1/graphs/{graph}/hibernate", this::hibernate),
                 Route.post("/v1/graphs/{graph}/wake", this::wake),
                 Route.post("/v1/graphs/{graph}/backup", this::backUp),
+                Route.post("/v1/backups", this::backUpCell),
                 Route.get("/v1/backups", this::backups),
                 Route.post("/v1/restores", this::restore));
     }
@@ -95,5 +96,11 @@ public record TransferRoutes(RestContext context) {
                                         body.backup(),
                                         body.name(),
                                         call.key())));
+    }
+
+    private Reply backUpCell(Call call) {
+        Principal principal = administrator(call, "back up a cell");
+        call.requireNoFields();
+        return started(principal, transfers().backUpCell(principal, call.key()));
     }
 }
