@@ -6,9 +6,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from conftest import Node
 
 import hedgerow
-from conftest import Node
 
 
 def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
@@ -23,7 +23,7 @@ def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
             nodes.append(Node(tmp_path / "east", "--cell-token", token, "--zone", "eu"))
             assert fleet.explain("shop", zone="eu").chosen == "east"
             shop = db.create_graph("shop", "node Item { id: I64 @key }", zone="eu")
-            assert fleet.placement("shop").cell == "east"
+            assert fleet.graphs_in("east") == [fleet.placement("shop")]
             assert db.import_frames("shop", {"items": [{"id": 1}]}).review
 
             assert fleet.cordon("control").state == "cordoned"

@@ -8,9 +8,9 @@ import socket
 import tempfile
 import time
 import uuid
+import warnings
 import weakref
 import zipfile
-import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field, replace

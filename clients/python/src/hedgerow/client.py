@@ -93,7 +93,16 @@ class Client:
         return self.graph(self._transport.json(call)["name"])
 
     def create_graph(
-        self, name: str, schema: str | os.PathLike[str] | None = None, *, tier: str | None = None, zone: str | None = None, cell: str | None = None, parent: str | None = None, key: str | None = None) -> Graph:
+        self,
+        name: str,
+        schema: str | os.PathLike[str] | None = None,
+        *,
+        tier: str | None = None,
+        zone: str | None = None,
+        cell: str | None = None,
+        parent: str | None = None,
+        key: str | None = None,
+    ) -> Graph:
         """Creates a graph.
 
         Args:
@@ -137,7 +146,9 @@ class Client:
                     write_records(table, data, file)
                     part = path("files", f"{table}.jsonl").removeprefix("/v1")
                     self._transport.json(Call("PUT", address + part, choices, content=file))
-            proposal = self._transport.json(Call("POST", address + "/proposal", choices, body=choices))
+            proposal = self._transport.json(
+                Call("POST", address + "/proposal", choices, body=choices)
+            )
             body = {"graph": name, "create": not exists, "message": message or "Import frames"}
             call = Call("POST", address + "/load", choices, body=body, key=new_key())
             loaded = await_written(call, self._transport, f"import {name}", progress)

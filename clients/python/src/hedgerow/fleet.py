@@ -25,6 +25,11 @@ class Fleet:
         """Adds a cell. Its first node starts with the ``token`` as ``--cell-token``."""
         return build(Cell, self._write("POST", "cells", body=_body(name=name, tier=tier)))
 
+    def graphs_in(self, cell: str) -> list[Placement]:
+        """The graphs of all tenants in a cell, with the deleted ones."""
+        found = pages(self._transport, path("cells", cell, "graphs"), "placements")
+        return [build(Placement, each) for each in found]
+
     def cordon(self, cell: str) -> Cell:
         """Gives a cell no new graphs."""
         return build(Cell, self._write("POST", "cells", cell, "cordon"))

@@ -659,9 +659,10 @@ class Placement:
 
     graph: str
     name: str
+    tenant: str
     cell: str
     tier: str
-    state: Literal["reserved", "active", "moving"]
+    state: Literal["reserved", "active", "moving", "deleted"]
     epoch: int
     route: tuple[str, ...]
     parent: str | None = None

@@ -1225,7 +1225,7 @@ export interface Placement {
     cell: string;
     tier: string;
     parent?: string;
-    state: "reserved" | "active" | "moving";
+    state: "reserved" | "active" | "moving" | "deleted";
     /** The cell to which it is moving */
     destination?: string;
     /** Grows with each attempt to move it */
@@ -1250,6 +1250,12 @@ export interface PlacementExplanation {
     /** Absent if no cell can take it */
     chosen?: string;
     candidates: PlacementCandidate[];
+}
+
+/** A page of placements. `next` is the position of the next page, empty on the last one. */
+export interface PlacementPage {
+    placements: Placement[];
+    next?: string;
 }
 
 /** A step of the last plan; steps of subqueries are indented. */

@@ -7,6 +7,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -105,5 +106,20 @@ public final class Fleet {
     /** Creates a tier, or replaces all its limits. */
     public Cell.Tier putTier(String name, Cell.PutTier limits) {
         return transport.put("/v1/tiers/" + Paths.segment(name), limits, Cell.Tier.class);
+    }
+
+    /** The graphs of all tenants in a cell, with the deleted ones, over all pages. */
+    public List<Placement> graphsIn(String cell) {
+        var all = new ArrayList<Placement>();
+        Optional<String> after = Optional.empty();
+        do {
+            Cell.PlacementPage page =
+                    transport.get(
+                            Paths.of(path(cell) + "/graphs").with("after", after).toString(),
+                            Cell.PlacementPage.class);
+            all.addAll(page.placements());
+            after = page.next();
+        } while (after.isPresent());
+        return all;
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CatalogChanges {
     /** An older claim has probably lost its node. */
-    static final Duration IN_DOUBT = Duration.ofSeconds(10);
+    static final Duration IN_DOUBT = Duration.ofSeconds(20);
 
     private static final int RECOVERED_MAX = 1_000;
     private static final Method<Prepare, Placement> PREPARE =

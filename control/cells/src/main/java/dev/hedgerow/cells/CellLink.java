@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -28,9 +29,15 @@ public final class CellLink {
     /** In the context of a failure: the cell of which no member has taken the request. */
     public static final String UNREACHABLE = "unreachable";
 
-    static final Duration SHORT = Duration.ofSeconds(5);
+    /**
+     * The heartbeat, which is also taken from a cell that a restore has made the registry forget.
+     */
+    static final String REPORT = "cell.report";
+
+    static final Duration SHORT = Duration.ofSeconds(10);
     static final Method<Known, Update> TOPOLOGY =
             new Method<>("cell.topology", Known.class, Update.class);
+    private static final String REMOVED = "removed";
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final System.Logger LOG = System.getLogger(CellLink.class.getName());
     private final int self;
@@ -38,6 +45,7 @@ public final class CellLink {
     private final CellNetwork network;
     private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
     private volatile Topology topology;
+    private volatile boolean isRemoved;
 
     /** A short call whose request and answer travel as JSON. */
     public record Method<Q, A>(String name, Class<Q> request, Class<A> answer) {}
@@ -119,8 +127,8 @@ public final class CellLink {
     }
 
     /**
-     * @throws HedgerowException UNAVAILABLE if no member answers within five seconds; the failure
-     *     of the handler
+     * @throws HedgerowException UNAVAILABLE if no member answers within ten seconds; the failure of
+     *     the handler
      */
     public <Q, A> A call(int cell, Method<Q, A> method, Q request) {
         return Rows.JSON.readValue(
@@ -136,7 +144,7 @@ public final class CellLink {
     public byte[] call(int cell, String method, byte[] request, Duration timeout) {
         return cell == self
                 ? handle(method, request)
-                : Envelope.open(
+                : open(
                         onAnyMember(
                                 cell,
                                 (peer, member) ->
@@ -150,7 +158,7 @@ public final class CellLink {
             String method,
             byte[] request,
             Duration timeout) {
-        return Envelope.open(network.send(peer, member, method, request, timeout));
+        return open(network.send(peer, member, method, request, timeout));
     }
 
     /**
@@ -182,7 +190,7 @@ public final class CellLink {
                     return Optional.of(attempt.apply(peer, member));
                 }
             } catch (HedgerowException e) {
-                if (e.failure() != Failure.UNAVAILABLE) {
+                if (e.failure() != Failure.UNAVAILABLE || e.context().containsKey(UNREACHABLE)) {
                     throw e;
                 }
                 failures.put(member.url(), String.valueOf(e.getMessage()));
@@ -197,7 +205,18 @@ public final class CellLink {
      * @param request is read only for a valid ticket
      */
     public byte[] receive(String ticket, String method, Supplier<byte[]> request) {
-        if (!method.equals(JOIN)) {
+        Optional<Integer> unlisted =
+                Tickets.sender(key, ticket)
+                        .filter(sender -> refreshIfUnknown(sender).peer(sender).isEmpty());
+        Topology known = topology;
+        if (unlisted.filter(sender -> sender < known.cells() && known.peer(sender).isEmpty())
+                .isPresent()) {
+            // as an answer, because a mere refusal can also come from a stranger at this address
+            return Envelope.seal(() -> {
+                throw removal(unlisted.get());
+            });
+        }
+        if (!method.equals(JOIN) && !(method.equals(REPORT) && unlisted.isPresent())) {
             authenticate(ticket);
         }
         return Envelope.seal(() -> handle(method, request.get()));
@@ -208,11 +227,16 @@ public final class CellLink {
      */
     public void authenticate(String ticket) {
         if (Tickets.sender(key, ticket)
-                .flatMap(sender -> topology.peer(sender).or(() -> refresh().peer(sender)))
+                .flatMap(sender -> refreshIfUnknown(sender).peer(sender))
                 .isEmpty()) {
             throw HedgerowException.of(
-                    Failure.UNAUTHENTICATED, "The caller is no cell of this fleet, or was removed");
+                    Failure.UNAUTHENTICATED,
+                    "The calling cell was removed, or belongs to another fleet: stop its nodes");
         }
+    }
+
+    private Topology refreshIfUnknown(int cell) {
+        return topology.peer(cell).isPresent() ? topology : refresh();
     }
 
     private byte[] handle(String method, byte[] request) {
@@ -223,5 +247,32 @@ public final class CellLink {
                     "A node of cell %d does not serve %s".formatted(self, method));
         }
         return handler.apply(request);
+    }
+
+    private byte[] open(byte[] answer) {
+        try {
+            return Envelope.open(answer);
+        } catch (HedgerowException e) {
+            if (Objects.equals(e.context().get(REMOVED), self)) {
+                isRemoved = true;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Present once another cell has said that this one is removed. Its graphs can have successors,
+     * so it must serve nothing.
+     */
+    public Optional<HedgerowException> removal() {
+        return isRemoved ? Optional.of(removal(self)) : Optional.empty();
+    }
+
+    private static HedgerowException removal(int cell) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                "Cell %d was removed from its fleet: stop its nodes, and ask another one"
+                        .formatted(cell),
+                Map.of(REMOVED, cell));
     }
 }

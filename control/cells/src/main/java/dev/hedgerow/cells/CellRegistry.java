@@ -17,6 +17,9 @@ public final class CellRegistry {
     /** Three characters of an operation's id name its cell. */
     private static final int CELLS_MAX = 1 << 15;
 
+    /** No name of a user begins like this. */
+    private static final String FORGOTTEN = "_";
+
     private static final int TIERS_MAX = 100;
     private static final int SPACE_PARTS = 200;
     private static final Duration SILENCE = Membership.BEAT.multipliedBy(6);
@@ -208,12 +211,17 @@ public final class CellRegistry {
         List<String> graphs =
                 PlacementRows.indexed(tx, Rows.below("cell-graph", cell.number()))
                         .limit(Placements.NAMED_MAX)
-                        .map(each -> "%s (%s)".formatted(each.name(), Rows.word(each.state())))
+                        .map(each ->
+                                "%s (%s) of %s"
+                                        .formatted(
+                                                each.name(),
+                                                Rows.word(each.state()),
+                                                each.tenant()))
                         .toList();
         if (!graphs.isEmpty()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The cell '%s' has graphs: %s. Drain it, and purge its deleted graphs or wait until they expire"
+                    "The cell '%s' has graphs: %s. Drain it. Deleted graphs stay until they expire, or until 'graph delete --purge' with a token of their tenant"
                             .formatted(name, String.join(", ", graphs)));
         }
         return put(tx, cell.in(Cell.State.REMOVED));
@@ -253,5 +261,28 @@ public final class CellRegistry {
     public void replace(Transaction tx, String instance, String successor) {
         tx.put(Rows.SPACE.key("replaced", instance), Tuple.of());
         tx.delete(Rows.SPACE.key("replaced", successor));
+    }
+
+    /**
+     * Registers a cell again that is younger than the backup of this registry. The numbers before
+     * it wait for their cells.
+     */
+    void recall(Transaction tx, int number, String name, Tier tier) {
+        for (int next = count(tx); next <= number; next++) {
+            put(tx, new Cell(next, FORGOTTEN + next, Tier.STANDARD.name(), Cell.State.JOINING));
+        }
+        Cell cell = require(tx, number);
+        if (cell.name().startsWith(FORGOTTEN) && cell.state() == Cell.State.JOINING) {
+            if (tiers(tx).stream().noneMatch(known -> known.name().equals(tier.name()))) {
+                put(tx, tier);
+            }
+            boolean isFree = all(tx).stream().noneMatch(other -> other.name().equals(name));
+            put(tx, new Cell(number, isFree ? name : cell.name(), tier.name(), cell.state()));
+        } else if (!cell.name().equals(name) && !cell.name().startsWith(FORGOTTEN)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The registry was restored, and has given the number of the cell '%s' to '%s'. Stop this cell, and restore its graphs from their backups"
+                            .formatted(name, cell.name()));
+        }
     }
 }

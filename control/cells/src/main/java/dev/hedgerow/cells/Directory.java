@@ -4,12 +4,14 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.cells.CellLink.Method;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * The registry as any node reads it, with a cache of routes. All but {@link #cached} fail with
@@ -26,6 +28,9 @@ public final class Directory {
             new Method<>("registry.read", Graphs.class, Some.class);
     private static final Method<Wish, Explanation> EXPLAIN =
             new Method<>("registry.explain", Wish.class, Explanation.class);
+    private static final Method<Boolean, Boolean> PING =
+            new Method<>("cell.ping", Boolean.class, Boolean.class);
+    private static final int PINGS_MAX = 3;
     private final CellLink link;
     private final Placements placements;
     // maintenance runs on the calling thread, which keeps simulations deterministic
@@ -49,14 +54,13 @@ public final class Directory {
      * What the registry knows about a name or an id.
      *
      * @param deleted some graphs that had the name, and can be undeleted
-     * @param former the cell in which the name was last given up, which can answer a repeated
-     *     request
      */
-    public record Found(Optional<Placement> placement, List<Placement> deleted, int former) {}
+    public record Found(Optional<Placement> placement, List<Placement> deleted) {}
 
     Directory(Store store, CellLink link, Placements placements) {
         this.link = link;
         this.placements = placements;
+        link.serve(PING, Function.identity());
         if (link.isControl()) {
             serve(store, RESOLVE, this::find);
             serve(
@@ -99,10 +103,7 @@ public final class Directory {
                 placements.find(now, name.tenant(), name.name()),
                 PlacementRows.indexed(now, Rows.below("deleted", name.tenant(), name.name()))
                         .limit(Placements.NAMED_MAX)
-                        .toList(),
-                now.get(Rows.SPACE.key("former", name.tenant(), name.name()))
-                        .map(entry -> Math.toIntExact(entry.tuple().number(0)))
-                        .orElse(Cell.CONTROL));
+                        .toList());
     }
 
     public Optional<Route> cached(String tenant, String nameOrId) {
@@ -116,7 +117,7 @@ public final class Directory {
     /** Asks the registry, and corrects the cache. */
     public Found resolve(String tenant, String nameOrId) {
         if (nameOrId.length() > NAME_MAX) {
-            return new Found(Optional.empty(), List.of(), link.self());
+            return new Found(Optional.empty(), List.of());
         }
         var name = new Name(tenant, nameOrId);
         Found found = link.call(Cell.CONTROL, RESOLVE, name);
@@ -148,13 +149,29 @@ public final class Directory {
     }
 
     /**
-     * The cell for a new graph. If the name is taken, its cell: that one replays or refuses the
-     * request.
+     * The best cell for a new graph that answers now. If the name is taken, its cell, which refuses
+     * the request.
      */
     public int choose(String tenant, String name, Requirements wanted) {
-        return resolve(tenant, name)
-                .placement()
-                .map(Placement::cell)
-                .orElseGet(() -> explain(tenant, name, wanted).require(name).number());
+        Optional<Placement> holder = resolve(tenant, name).placement();
+        if (holder.isPresent()) {
+            return holder.get().cell();
+        }
+        Explanation explanation = explain(tenant, name, wanted);
+        return explanation.candidates().stream()
+                .filter(each -> each.refusal().isEmpty())
+                .map(each -> each.cell().number())
+                .limit(PINGS_MAX)
+                .filter(this::answers)
+                .findFirst()
+                .orElseGet(() -> explanation.require(name).number());
+    }
+
+    private boolean answers(int cell) {
+        try {
+            return link.call(cell, PING, true);
+        } catch (HedgerowException _) {
+            return false;
+        }
     }
 }

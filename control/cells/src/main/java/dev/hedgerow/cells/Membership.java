@@ -29,7 +29,7 @@ public final class Membership {
     private static final CellLink.Method<Join, Welcome> JOIN =
             new CellLink.Method<>(CellLink.JOIN, Join.class, Welcome.class);
     private static final CellLink.Method<Heartbeat, Integer> REPORT =
-            new CellLink.Method<>("cell.report", Heartbeat.class, Integer.class);
+            new CellLink.Method<>(CellLink.REPORT, Heartbeat.class, Integer.class);
     private static final String ANNOUNCE = "cell.announce";
     private final Store store;
     private final Environment environment;
@@ -41,7 +41,7 @@ public final class Membership {
 
     private record Welcome(String key, Topology topology) {}
 
-    private record Heartbeat(int cell, Cell.Report report) {}
+    private record Heartbeat(int cell, String name, Tier tier, Cell.Report report) {}
 
     /** Needs no other cell. */
     public Membership(Store store, CellNetwork network, Environment environment) {
@@ -65,6 +65,7 @@ public final class Membership {
                     REPORT,
                     beat ->
                             store.transact(tx -> {
+                                cells.recall(tx, beat.cell(), beat.name(), beat.tier());
                                 cells.report(tx, beat.cell(), beat.report());
                                 return beat.cell();
                             }));
@@ -116,7 +117,7 @@ public final class Membership {
                         .toList();
         return new Topology(
                 CellRegistry.version(reader),
-                CellRegistry.isDistributed(reader),
+                CellRegistry.count(reader),
                 cells.tier(reader, cells.require(reader, receiver).tier()),
                 peers);
     }
@@ -135,6 +136,12 @@ public final class Membership {
      * tokens.
      */
     public String invite(Transaction tx, Cell cell) {
+        if (cells.status(tx.snapshot(), cells.require(tx, Cell.CONTROL)).report().members().stream()
+                .anyMatch(member -> isWildcard(member.url()))) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The control cell listens on all addresses, so other cells would not know where to reach it: restart its nodes with --advertise HOST");
+        }
         String secret = Tickets.secret(environment);
         tx.put(
                 Rows.SPACE.key("invitation", cell.number()),
@@ -203,7 +210,11 @@ public final class Membership {
                 new CellLink(
                         invitation.cell(),
                         "",
-                        new Topology(0, true, Tier.STANDARD, List.of(invitation.control())),
+                        new Topology(
+                                0,
+                                invitation.cell() + 1,
+                                Tier.STANDARD,
+                                List.of(invitation.control())),
                         network);
         Welcome welcome =
                 link.call(
@@ -223,7 +234,15 @@ public final class Membership {
      * @param report empty unless this node speaks for its cell
      */
     public void beat(Optional<Cell.Report> report) {
-        report.ifPresent(own -> link.call(Cell.CONTROL, REPORT, new Heartbeat(link.self(), own)));
+        report.ifPresent(own ->
+                link.call(
+                        Cell.CONTROL,
+                        REPORT,
+                        new Heartbeat(
+                                link.self(),
+                                link.topology().peer(link.self()).orElseThrow().name(),
+                                link.topology().tier(),
+                                own)));
         Topology now = link.refresh();
         if (!link.isControl() && report.isPresent()) {
             store.transact(tx -> {
@@ -263,5 +282,10 @@ public final class Membership {
         Topology topology = store.transact(tx -> topology(tx.snapshot(), peer.number()));
         return link.call(
                 peer, member, ANNOUNCE, Rows.JSON.writeValueAsBytes(topology), CellLink.SHORT);
+    }
+
+    /** Whether a URL or {@code HOST:PORT} names no machine. */
+    public static boolean isWildcard(String address) {
+        return address.matches("(\\w+://)?[\\[\\]0.:]+:\\d+");
     }
 }

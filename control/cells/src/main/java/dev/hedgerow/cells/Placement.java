@@ -1,6 +1,8 @@
 package dev.hedgerow.cells;
 
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.Optional;
 
 /**
@@ -94,5 +96,32 @@ public record Placement(
                 destination,
                 claim,
                 changed);
+    }
+
+    void requireIn(int expected) {
+        if (cell() != expected) {
+            throw HedgerowException.of(
+                    Failure.MOVED,
+                    "The graph '%s' is in another cell now; try again".formatted(name()));
+        }
+    }
+
+    void requireSettled() {
+        if (claim().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "The graph '%s' is being created, renamed or deleted; try again"
+                            .formatted(name()));
+        }
+    }
+
+    void requireAtRest() {
+        requireSettled();
+        if (state() == State.MOVING) {
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "The graph '%s' is %s; try again when it is active"
+                            .formatted(name(), Rows.word(state())));
+        }
     }
 }

@@ -111,6 +111,9 @@ final class PlacementRows {
 
     private static List<Key> counters(Placement row) {
         var keys = new ArrayList<Key>();
+        if (row.state() == Placement.State.DELETED) {
+            keys.add(Rows.SPACE.key("deleted-graphs", row.tenant()));
+        }
         if (row.parent().isEmpty()) {
             cells(row).forEach(cell -> keys.add(slots(cell)));
         }
@@ -162,5 +165,30 @@ final class PlacementRows {
     private static Placement.Claim claim(Tuple row) {
         return new Placement.Claim(
                 row.number(0), Placement.State.valueOf(row.string(1)), row.string(2));
+    }
+
+    static void checkQuota(Placements.Limits limits, Reader reader, Intent intent) {
+        long all = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant()));
+        if (all >= limits.tenant()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The tenant %s has %d graphs, which is its limit (tenant-graphs): delete some first"
+                            .formatted(intent.tenant(), all));
+        }
+        long own = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant(), intent.actor()));
+        if (own >= limits.actor()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "%s has created %d graphs, which is the limit (token-graphs): delete some first"
+                            .formatted(intent.actor(), own));
+        }
+        // they keep their slots, which other tenants need too
+        long deleted = Rows.counter(reader, Rows.SPACE.key("deleted-graphs", intent.tenant()));
+        if (intent.creation().isPresent() && deleted > limits.tenant()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The tenant %s has %d deleted graphs, which is more than tenant-graphs: purge some first"
+                            .formatted(intent.tenant(), deleted));
+        }
     }
 }

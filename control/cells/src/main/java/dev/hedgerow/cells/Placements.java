@@ -8,7 +8,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,8 +68,10 @@ public final class Placements {
     }
 
     /** The graphs that a cell stores or receives, by id. */
-    public Stream<Placement> in(Reader reader, int cell) {
-        return PlacementRows.indexed(reader, Rows.below("cell-graph", cell));
+    public Stream<Placement> in(Reader reader, int cell, String after) {
+        return PlacementRows.indexed(
+                reader,
+                Rows.below("cell-graph", cell).after(Rows.SPACE.key("cell-graph", cell, after)));
     }
 
     /** The graphs between {@link #beginMove} and {@link #endMove}. */
@@ -126,7 +127,7 @@ public final class Placements {
                     Failure.INVALID_REQUEST,
                     "The graph '%s' is a subgraph, so it cannot be a parent".formatted(name));
         }
-        requireAtRest(parent);
+        parent.requireAtRest();
         if (family(reader, parent.graph()).size() > limits.subgraphs()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
@@ -172,7 +173,7 @@ public final class Placements {
                         .map(entry -> PlacementRows.of(reader, entry))
                         .filter(other -> !other.graph().equals(intent.graph()));
         if (holder.isPresent()) {
-            requireSettled(holder.get());
+            holder.get().requireSettled();
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
                     "The tenant %s has a graph '%s' already: choose another name"
@@ -183,7 +184,7 @@ public final class Placements {
     private Placement reserve(Transaction tx, int number, Intent intent, Requirements wanted) {
         takeQuota(tx, intent);
         Optional<Placement> parent = wanted.parent().map(name -> parent(tx, intent.tenant(), name));
-        parent.ifPresent(row -> requireIn(row, number));
+        parent.ifPresent(row -> row.requireIn(number));
         Cell cell =
                 allocator
                         .only(tx.snapshot(), cells.require(tx, number), wanted)
@@ -217,8 +218,8 @@ public final class Placements {
                     "The graph %s is %s, and an id is never used again"
                             .formatted(row.graph(), Rows.word(row.state())));
         }
-        requireAtRest(row);
-        requireIn(row, cell);
+        row.requireAtRest();
+        row.requireIn(cell);
         if (!intent.state().isLive()) {
             List<String> subgraphs =
                     family(tx, row.graph()).stream()
@@ -235,78 +236,39 @@ public final class Placements {
         } else if (row.state() == State.DELETED) {
             takeQuota(tx, intent);
             // a deleted subgraph does not follow its parent
-            return row.parent().filter(parent -> adopts(family(tx, parent), cell)).isPresent()
-                    ? row
-                    : row.withoutParent();
+            if (row.parent().filter(parent -> !adopts(family(tx, parent), cell)).isPresent()) {
+                limitSlots(
+                        tx,
+                        allocator
+                                .only(tx.snapshot(), cells.require(tx, cell), Requirements.NONE)
+                                .require(intent.name()));
+                return row.withoutParent();
+            }
         }
         return row;
     }
 
     private boolean adopts(List<Placement> family, int cell) {
         Placement parent = family.getFirst();
-        requireSettled(parent);
+        parent.requireSettled();
         return parent.state() == State.ACTIVE
                 && parent.cell() == cell
                 && family.size() <= limits.subgraphs();
     }
 
-    private static void requireIn(Placement row, int cell) {
-        if (row.cell() != cell) {
-            throw HedgerowException.of(
-                    Failure.MOVED,
-                    "The graph '%s' is in another cell now; try again".formatted(row.name()));
-        }
-    }
-
-    private static void requireSettled(Placement row) {
-        if (row.claim().isPresent()) {
-            throw HedgerowException.of(
-                    Failure.TRANSACTION_CONFLICT,
-                    "The graph '%s' is being created, renamed or deleted; try again"
-                            .formatted(row.name()));
-        }
-    }
-
-    private static void requireAtRest(Placement row) {
-        requireSettled(row);
-        if (row.state() == State.MOVING) {
-            throw HedgerowException.of(
-                    Failure.LOCKED,
-                    "The graph '%s' is %s; try again when it is active"
-                            .formatted(row.name(), Rows.word(row.state())));
-        }
-    }
-
     /** Fails like {@link #prepare} if name or quota would refuse a new graph now. */
     void precheck(Reader reader, int cell, Intent intent) {
         requireFree(reader, intent);
-        checkQuota(reader, intent);
+        PlacementRows.checkQuota(limits, reader, intent);
         var _ =
                 allocator
                         .only(reader, cells.require(reader, cell), Requirements.NONE)
                         .require(intent.name());
     }
 
-    private void checkQuota(Reader reader, Intent intent) {
-        long all = count(reader, intent.tenant());
-        if (all >= limits.tenant()) {
-            throw HedgerowException.of(
-                    Failure.LIMIT_EXCEEDED,
-                    "The tenant %s has %d graphs, which is its limit (tenant-graphs): delete some first"
-                            .formatted(intent.tenant(), all));
-        }
-        long own = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant(), intent.actor()));
-        if (own >= limits.actor()) {
-            throw HedgerowException.of(
-                    Failure.LIMIT_EXCEEDED,
-                    "%s has created %d graphs, which is the limit (token-graphs): delete some first"
-                            .formatted(intent.actor(), own));
-        }
-    }
-
     /** The commit checks the limits again, so concurrent requests cannot exceed them. */
     private void takeQuota(Transaction tx, Intent intent) {
-        checkQuota(tx.snapshot(), intent);
+        PlacementRows.checkQuota(limits, tx.snapshot(), intent);
         tx.add(Rows.SPACE.key("graphs", intent.tenant()), 0, limits.tenant());
         tx.add(Rows.SPACE.key("graphs", intent.tenant(), intent.actor()), 0, limits.actor());
     }
@@ -330,10 +292,7 @@ public final class Placements {
                             Optional.empty(),
                             clock.millis()));
         }
-        if (CellRegistry.isDistributed(tx.snapshot())
-                && (!claim.state().isLive() || !claim.name().equals(row.name()))) {
-            tx.put(Rows.SPACE.key("former", row.tenant(), row.name()), Tuple.of(row.cell()));
-        }
+
         return PlacementRows.put(
                 tx, row.with(claim.state(), claim.name(), Optional.empty(), clock.millis()));
     }
@@ -371,7 +330,7 @@ public final class Placements {
     public void checkMove(Reader reader, GraphId root, int destination, long bytes) {
         List<Placement> family = family(reader, root);
         Placement first = family.getFirst();
-        family.forEach(Placements::requireSettled);
+        family.forEach(Placement::requireSettled);
         if (first.parent().isPresent()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -500,7 +459,7 @@ public final class Placements {
                     "The cell '%s' is not silent, so it is not lost: drain it"
                             .formatted(cell.name()));
         }
-        List<Placement> rows = in(tx, cell.number()).limit(BATCH).toList();
+        List<Placement> rows = in(tx, cell.number(), "").limit(BATCH).toList();
         for (Placement row : rows) {
             var _ =
                     row.cell() == cell.number()

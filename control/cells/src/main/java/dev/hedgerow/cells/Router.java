@@ -46,7 +46,7 @@ public final class Router {
     /**
      * The cell to ask.
      *
-     * @param graph empty if no graph has the name; the cell then answers for a former one
+     * @param graph empty if no graph has the name
      */
     public record Hop(int cell, Optional<GraphId> graph) {}
 
@@ -99,9 +99,8 @@ public final class Router {
         Optional<Placement> live =
                 found.placement().filter(row -> row.state().isLive() || row.claim().isPresent());
         if (live.isEmpty()) {
-            int last = found.placement().map(Placement::cell).orElse(found.former());
-            return new Hop(
-                    link.topology().peer(last).isPresent() ? last : link.self(), Optional.empty());
+
+            return new Hop(link.self(), Optional.empty());
         }
         Placement row = live.get();
         if (isExpected && row.destination().equals(Optional.of(link.self()))) {
@@ -131,7 +130,7 @@ public final class Router {
      * Asks the registry after a route has failed. Returns whether it has another one. Without an
      * answer, the route stays.
      */
-    public boolean correct(String tenant, String nameOrId) {
+    private boolean correct(String tenant, String nameOrId) {
         Optional<Route> before = directory.cached(tenant, nameOrId);
         try {
             var _ = directory.resolve(tenant, nameOrId);
@@ -154,10 +153,15 @@ public final class Router {
             try {
                 return request.get();
             } catch (HedgerowException e) {
+                boolean isUnsent =
+                        e.context().containsKey(CellLink.UNREACHABLE)
+                                || e.context().containsKey(LOST);
+                // a request with an unknown outcome is not repeated, but the next one should not
+                // follow it
                 boolean isStale =
-                        (e.context().containsKey(CellLink.UNREACHABLE)
-                                        || e.context().containsKey(LOST))
-                                && correct(tenant, nameOrId);
+                        (isUnsent || e.failure() == Failure.OUTCOME_UNKNOWN)
+                                && correct(tenant, nameOrId)
+                                && isUnsent;
                 if ((e.failure() != Failure.MOVED && !isStale)
                         || deadline.passed(clock)
                         || !canRepeat.getAsBoolean()) {

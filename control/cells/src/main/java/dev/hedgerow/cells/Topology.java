@@ -6,11 +6,11 @@ import java.util.Optional;
 /**
  * What a node knows about its fleet.
  *
- * @param isDistributed whether a second cell was ever created
+ * @param cells how many were ever created
  * @param tier of its own cell
  * @param peers all cells that are not removed, with its own
  */
-public record Topology(long version, boolean isDistributed, Tier tier, List<Peer> peers) {
+public record Topology(long version, int cells, Tier tier, List<Peer> peers) {
     /**
      * The way to a cell.
      *
@@ -27,5 +27,9 @@ public record Topology(long version, boolean isDistributed, Tier tier, List<Peer
 
     public Optional<Peer> peer(int number) {
         return peers.stream().filter(peer -> peer.number() == number).findFirst();
+    }
+
+    public boolean isDistributed() {
+        return cells > 1;
     }
 }

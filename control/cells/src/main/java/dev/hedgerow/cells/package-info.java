@@ -20,9 +20,9 @@
  * ("subgraph", parent, graph)       index
  * ("claimed", graph)                index: changes in doubt
  * ("moving", graph)                 index
- * ("former", tenant, name)          the cell in which the name was last given up
  * ("slots", cell)                   counter: graphs without a parent
  * ("graphs", tenant [, actor])      counters for quotas
+ * ("deleted-graphs", tenant)        counter
  * </pre>
  *
  * <p>And of every cell:

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cells.Placement.State;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
@@ -274,5 +275,37 @@ class CatalogChangesTest {
         });
         assertThatThrownBy(() -> fleet.beat(1, TestCells.EMPTY))
                 .hasMessageContaining("was replaced");
+    }
+
+    @Test
+    void cellThatARestoredRegistryHasForgottenReturnsButARemovedOneDoesNot() {
+        fleet.registry(tx -> {
+            tx.delete(Rows.SPACE.key("cell", 1));
+            tx.add(Rows.SPACE.key("topology"), -100);
+            return true;
+        });
+        assertThat(fleet.control().link().refresh().peers()).hasSize(1);
+
+        fleet.beat(1, TestCells.EMPTY);
+
+        fleet.registry(tx -> fleet.control().registry().remove(tx, "cell1"));
+        assertThat(fleet.control().link().refresh().peers()).hasSize(1);
+        refused(Failure.UNAUTHENTICATED, () -> fleet.beat(1, TestCells.EMPTY));
+    }
+
+    @Test
+    void deletedGraphsOfATenantDoNotTakeSlotsWithoutLimit() {
+        var strict = new Placements(new Placements.Limits(1, 1, 1), Environment.system().clock());
+        for (int i = 0; i < 2; i++) {
+            fleet.apply(0, change(fleet.apply(0, fleet.creation("shop")), "shop", State.DELETED));
+        }
+
+        assertThat(
+                        refused(
+                                Failure.LIMIT_EXCEEDED,
+                                () ->
+                                        fleet.registry(tx ->
+                                                strict.prepare(tx, 0, fleet.creation("shop"), 0))))
+                .contains("2 deleted graphs");
     }
 }

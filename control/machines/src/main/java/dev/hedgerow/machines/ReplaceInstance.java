@@ -150,7 +150,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
         return context.read(now ->
                 context.cells()
                         .placements()
-                        .in(now, cell)
+                        .in(now, cell, "")
                         .collect(Collectors.toMap(row -> row.graph().value(), row -> row)));
     }
 

@@ -99,7 +99,7 @@ public record Cell(
             String cell,
             String tier,
             Optional<String> parent,
-            @Constraint(oneOf = {"reserved", "active", "moving"}) String state,
+            @Constraint(oneOf = {"reserved", "active", "moving", "deleted"}) String state,
             Optional<String> destination,
             long epoch,
             List<String> route) {}
@@ -136,4 +136,9 @@ public record Cell(
      * @param apply whether to make the proposed repairs, which change only the registry
      */
     public record Reconcile(Optional<Boolean> apply) {}
+
+    /**
+     * A page of placements. {@code next} is the position of the next page, empty on the last one.
+     */
+    public record PlacementPage(List<Placement> placements, Optional<String> next) {}
 }

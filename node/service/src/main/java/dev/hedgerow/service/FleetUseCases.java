@@ -25,6 +25,7 @@ import dev.hedgerow.service.automation.EventRelay;
 import dev.hedgerow.service.cell.FleetMigration;
 import dev.hedgerow.service.cell.LocalCatalog;
 import dev.hedgerow.service.cell.Maintainer;
+import dev.hedgerow.service.cell.Receipts;
 import dev.hedgerow.service.cell.Relocation;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.move.MoveGraph;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -49,6 +51,7 @@ public final class FleetUseCases {
     private final IdempotentExecutor once;
     private final Cells cells;
     private final Router router;
+    private final Receipts receipts;
     private final Relocation drain;
     private final Relocation rebalance;
     private final Maintainer maintainer;
@@ -66,6 +69,7 @@ public final class FleetUseCases {
         this.authorizer = authorizer;
         this.once = once;
         this.cells = parts.cells();
+        this.receipts = new Receipts(cells.link(), once);
         this.router =
                 new Router(
                         cells,
@@ -374,5 +378,31 @@ public final class FleetUseCases {
                                 && scope.includes(row.graph(), row.name()))
                 .limit(limit)
                 .toList();
+    }
+
+    /**
+     * @param result of the request that the cell has executed under this key
+     */
+    public record Addressee(int cell, Optional<String> result) {}
+
+    /**
+     * The cell for a creation, rename or deletion: that of its first execution, or else the current
+     * one.
+     */
+    public Addressee addressee(Principal principal, Optional<String> key, IntSupplier current) {
+        return key.map(text -> receipts.find(principal, text, current))
+                .orElseGet(() -> new Addressee(current.getAsInt(), Optional.empty()));
+    }
+
+    /** The graphs of all tenants in a cell, with the deleted ones, ordered by id. */
+    public List<PlacementDetails> graphsIn(
+            Principal principal, String cell, String after, int limit) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list the graphs of a cell");
+        return read(now ->
+                cells.placements()
+                        .in(now, cells.registry().require(now, cell).number(), after)
+                        .limit(limit)
+                        .map(this::details)
+                        .toList());
     }
 }

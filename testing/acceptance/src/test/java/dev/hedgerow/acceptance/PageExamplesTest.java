@@ -11,6 +11,7 @@ import dev.hedgerow.packagednode.PageExamples.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -110,6 +111,23 @@ final class PageExamplesTest {
             east.start();
 
             assertThat(PageExamples.run(control, home, examples.subList(1, examples.size())))
+                    .isEmpty();
+
+            var client = control.client(Duration.ZERO);
+            client.operations().watch(client.graphs().move("shop", "east").id(), _ -> {});
+            east.kill();
+            String offline = "2 graphs offline: no answer from the cells east";
+            assertThat(
+                            PageExamples.run(
+                                    control,
+                                    home,
+                                    List.of(
+                                            new Example(
+                                                    0, "! hedgerow status", offline + "…up since"),
+                                            new Example(
+                                                    0,
+                                                    "! hedgerow doctor",
+                                                    offline + "…operations"))))
                     .isEmpty();
         }
     }

@@ -48,6 +48,7 @@ public final class CellCommands {
         Table table =
                 Table.of(
                         "CELL",
+                        ">NO.",
                         "STATE",
                         "TIER",
                         "ZONES",
@@ -59,7 +60,10 @@ public final class CellCommands {
         for (Cell cell : cells) {
             table.row(
                     cell.name(),
-                    cell.state() + (cell.silent() ? ", silent" : ""),
+                    Integer.toString(cell.number()),
+                    cell.silent()
+                            ? "silent since " + TextFormat.moment(cell.heartbeatAt())
+                            : cell.state(),
                     cell.tier(),
                     cell.members().stream()
                             .map(Cell.Member::zone)
@@ -73,6 +77,14 @@ public final class CellCommands {
                     cell.lastOperation().map(last -> last.kind() + " " + last.state()).orElse(""));
         }
         return table;
+    }
+
+    @Command(name = "graphs", description = "List the graphs of all tenants in a cell")
+    int graphs(@Parameters(paramLabel = "CELL") String name) {
+        List<Cell.Placement> graphs = session.node().fleet().graphsIn(name);
+        Table table = Table.of("GRAPH", "TENANT", "STATE", "ID");
+        graphs.forEach(each -> table.row(each.name(), each.tenant(), each.state(), each.graph()));
+        return session.answer(graphs, _ -> session.table(table, "The cell has no graphs."));
     }
 
     @Command(name = "cordon", description = "Give a cell no new graphs")

@@ -125,14 +125,7 @@ public final class GraphCommands {
             return listDeleted(pattern);
         }
         Graph.Page all = session.node().graphs().whole(pattern);
-        all.offline()
-                .orElse(List.of())
-                .forEach(each ->
-                        session.terminal()
-                                .err()
-                                .printf(
-                                        "%s is offline: its cell %s did not answer%n",
-                                        each.name(), each.cell()));
+        all.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
         return session.answer(
                 all,
                 _ ->
@@ -481,5 +474,14 @@ public final class GraphCommands {
                         session.print(
                                 "Deleted graph %s; 'graph undelete' brings it back within seven days"
                                         .formatted(name)));
+    }
+
+    static String offline(List<Graph.Offline> graphs) {
+        return "%s offline: no answer from the cells %s"
+                .formatted(
+                        TextFormat.plural(graphs.size(), "graph"),
+                        String.join(
+                                ", ",
+                                graphs.stream().map(Graph.Offline::cell).distinct().toList()));
     }
 }

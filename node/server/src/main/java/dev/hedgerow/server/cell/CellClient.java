@@ -9,6 +9,8 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.Problems;
+import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.http.limit.Reservation;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
@@ -51,8 +52,8 @@ public final class CellClient implements CellNetwork, AutoCloseable {
     static final String TICKET = "hedgerow-ticket";
 
     static final String RPC_PATH = "/cells/";
-    private static final int OPEN_MAX = 384;
-    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final int OPEN_MAX = 512;
+    private static final Duration CONNECT = Duration.ofSeconds(5);
     private static final Duration SILENCE = Duration.ofSeconds(10);
     private static final Duration SUSPICION = Duration.ofSeconds(10);
     private final Environment environment;
@@ -61,7 +62,8 @@ public final class CellClient implements CellNetwork, AutoCloseable {
     /** By the trusted certificates. A node without other cells has none. */
     private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
 
-    private final Map<Integer, Semaphore> bulkheads = new ConcurrentHashMap<>();
+    private final Quota cells = new Quota("the route to the cell", OPEN_MAX, 0);
+    private final Quota tenants = new Quota("the tenant", OPEN_MAX / 2, 0);
     private final Map<String, Deadline> suspects = new ConcurrentHashMap<>();
     private final Set<String> probed = ConcurrentHashMap.newKeySet();
     private final Set<Exchange> open = ConcurrentHashMap.newKeySet();
@@ -106,17 +108,19 @@ public final class CellClient implements CellNetwork, AutoCloseable {
     }
 
     /**
-     * @throws HedgerowException OVERLOADED if too many requests to the cell are open
+     * @throws HedgerowException OVERLOADED if too many requests to the cell are open, in all or for
+     *     the tenant
      */
-    Exchange open(Topology.Peer peer, Cell.Member member) {
-        Semaphore bulkhead = bulkheads.computeIfAbsent(peer.number(), _ -> new Semaphore(OPEN_MAX));
-        if (!bulkhead.tryAcquire()) {
-            throw HedgerowException.of(
-                    Failure.OVERLOADED,
-                    "This node forwards %d requests to the cell %s already; try again"
-                            .formatted(OPEN_MAX, peer.name()));
+    Exchange open(Topology.Peer peer, Cell.Member member, String tenant) {
+        var share = new Reservation();
+        try {
+            share.join(tenants, tenant + " in the cell " + peer.name());
+            share.join(cells, peer.name());
+        } catch (HedgerowException e) {
+            share.close();
+            throw e;
         }
-        return new Exchange(peer, member, bulkhead::release);
+        return new Exchange(peer, member, share::close);
     }
 
     /**

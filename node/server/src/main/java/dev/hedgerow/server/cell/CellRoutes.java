@@ -39,6 +39,7 @@ public final class CellRoutes {
                 Route.get("/v1/fleet/plan", this::plan),
                 Route.post("/v1/fleet/rebalance", this::rebalance),
                 Route.post("/v1/fleet/reconcile", this::reconcile),
+                Route.get("/v1/cells/{cell}/graphs", this::graphs),
                 Route.get("/v1/tiers", this::tiers),
                 Route.put("/v1/tiers/{tier}", this::putTier),
                 Route.get("/v1/placements/{graph}", this::placement),
@@ -94,6 +95,27 @@ public final class CellRoutes {
         call.requireNoFields();
         return Reply.ok(
                 view(fleet().cordon(principal, call.parameter("cell"), isCordoned, call.key())));
+    }
+
+    private Reply graphs(Call call) {
+        Principal principal = context.caller(call.allowQueryParameters("limit", "after"));
+        int limit = RestContext.limit(call);
+        List<Cell.Placement> page =
+                fleet()
+                        .graphsIn(
+                                principal,
+                                call.parameter("cell"),
+                                call.query("after").orElse(""),
+                                limit)
+                        .stream()
+                        .map(CellRoutes::view)
+                        .toList();
+        return Reply.ok(
+                new Cell.PlacementPage(
+                        page,
+                        page.size() == limit
+                                ? Optional.of(page.getLast().graph())
+                                : Optional.empty()));
     }
 
     private Reply plan(Call call) {

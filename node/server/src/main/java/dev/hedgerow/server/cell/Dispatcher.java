@@ -7,6 +7,7 @@ import dev.hedgerow.cells.Directory;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
@@ -19,6 +20,7 @@ import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** Says for each route which cells answer it. */
@@ -60,8 +62,14 @@ final class Dispatcher {
                     mayCreate(visit)
                             ? create(visit, RestContext.graph(call), Requirements.NONE)
                             : visit.here();
-            case "POST /v1/graphs/{graph}/undelete" -> ofDeleted(visit, true);
-            case "DELETE /v1/graphs/{graph}" -> ofDeleted(visit, false);
+            case "POST /v1/graphs/{graph}/undelete" ->
+                    ofNamed(visit, AccessLevel.ADMINISTER, Named.DELETED);
+            case "POST /v1/graphs/{graph}/rename" -> ofNamed(visit, AccessLevel.WRITE, Named.LIVE);
+            case "DELETE /v1/graphs/{graph}" ->
+                    ofNamed(
+                            visit,
+                            AccessLevel.ADMINISTER,
+                            RestContext.flag(call, "purge") ? Named.EITHER : Named.LIVE);
             case "GET /v1/graphs" -> lists.graphs(visit);
             case "GET /v1/deleted-graphs" -> lists.complete(visit, "graphs", "id");
             case "GET /v1/instances" -> lists.partial(visit, "instances");
@@ -137,40 +145,82 @@ final class Dispatcher {
     }
 
     private Reply create(Visit visit, String name, Requirements wanted) {
-        return proxy.inCell(
-                visit, fleet.directory().choose(visit.principal().tenant(), name, wanted));
+        return changeCatalog(
+                visit,
+                name,
+                201,
+                () -> fleet.directory().choose(visit.principal().tenant(), name, wanted));
     }
 
-    /** A deleted graph stays in its cell, while a graph in another one can have its name. */
-    private Reply ofDeleted(Visit visit, boolean ignoresLive) {
+    /**
+     * What a name stands for. A deleted graph stays in its cell, while a graph in another one can
+     * have its name.
+     */
+    private enum Named {
+        LIVE,
+        DELETED,
+        EITHER
+    }
+
+    private Reply ofNamed(Visit visit, AccessLevel needed, Named meant) {
         String graph = RestContext.graph(visit.call());
-        Principal principal = visit.principal();
-        if (!principal.right().includes(AccessLevel.ADMINISTER)) {
-            return visit.here();
-        }
+        return visit.principal().right().includes(needed)
+                ? changeCatalog(visit, graph, 200, () -> cellOf(visit.principal(), graph, meant))
+                : visit.here();
+    }
+
+    private int cellOf(Principal principal, String graph, Named meant) {
         Directory.Found found = fleet.directory().resolve(principal.tenant(), graph);
+        boolean isDeleted =
+                meant == Named.DELETED || (meant == Named.EITHER && found.placement().isEmpty());
         List<Placement> deleted =
                 found.deleted().stream()
-                        .filter(row -> principal.scope().includes(row.graph(), row.name()))
+                        .filter(row ->
+                                isDeleted && principal.scope().includes(row.graph(), row.name()))
                         .toList();
-        if (!ignoresLive
-                && (found.placement().isPresent()
-                        || deleted.isEmpty()
-                        || !RestContext.flag(visit.call(), "purge"))) {
-            return proxy.atOwner(visit, graph);
-        }
         if (deleted.size() > 1) {
             throw Call.invalid(
                     "Several deleted graphs had the name '%s': give one of the ids %s"
                             .formatted(graph, deleted.stream().map(Placement::graph).toList()));
         }
-        return proxy.inCell(
-                visit,
-                deleted.stream()
-                        .findFirst()
-                        .or(found::placement)
-                        .map(Placement::cell)
-                        .orElse(found.former()));
+        return deleted.stream()
+                .findFirst()
+                .or(found::placement)
+                .filter(row -> row.state() != Placement.State.PURGED)
+                .map(Placement::cell)
+                .orElse(fleet.link().self());
+    }
+
+    /**
+     * @param status of a response with the graph
+     */
+    private Reply changeCatalog(Visit visit, String graph, int status, IntSupplier current) {
+        String tenant = visit.principal().tenant();
+        return fleet.router()
+                .persistently(
+                        tenant,
+                        graph,
+                        () -> !visit.call().isConsumed(),
+                        () -> {
+                            FleetUseCases.Addressee to =
+                                    fleet.addressee(visit.principal(), visit.call().key(), current);
+                            try {
+                                return proxy.inCell(visit, to.cell());
+                            } catch (HedgerowException e) {
+                                if (e.failure() != Failure.MOVED) {
+                                    throw e;
+                                }
+                                if (to.result().filter(GraphId::matches).isPresent()) {
+                                    return lists.show(visit, to.result().get(), status);
+                                }
+                                if (status == 200) {
+                                    // a cell remembers a name that has moved away, also after the
+                                    // graph is gone
+                                    var _ = fleet.placement(visit.principal(), graph);
+                                }
+                                throw e;
+                            }
+                        });
     }
 
     /** One transaction needs its graphs in one store. */

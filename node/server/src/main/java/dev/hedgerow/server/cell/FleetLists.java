@@ -258,14 +258,10 @@ final class FleetLists {
             Visit visit, String path, Map<String, String> query, Map<String, String> more) {
         var headers = new HashMap<>(more);
         headers.put("authorization", "Bearer " + visit.secret());
-        Route route =
-                routes.stream()
-                        .filter(each -> each.method().equals("GET") && each.path().equals(path))
-                        .findFirst()
-                        .orElseThrow();
+
         return new Visit(
-                route,
-                json.get(path, query, headers),
+                route(path),
+                json.get(path, Map.of(), query, headers),
                 visit.principal(),
                 visit.secret(),
                 visit.hops());
@@ -285,12 +281,7 @@ final class FleetLists {
                         call.given("match").orElse("*"),
                         call.query("after"),
                         limit);
-        List<Integer> cells =
-                rows.stream()
-                        .flatMap(row ->
-                                Stream.concat(Stream.of(row.cell()), row.destination().stream()))
-                        .distinct()
-                        .toList();
+        List<Integer> cells = cellsOf(rows).distinct().toList();
         var seen = new HashMap<String, Graph>();
         gather(cells, cell -> ask(visit, cell, Graph.Page.class))
                 .answers()
@@ -382,10 +373,21 @@ final class FleetLists {
     }
 
     Reply schemaPlans(Visit visit) {
-        // the threads share the body
-        var _ = visit.call().bytes();
+        Schema.ChangeGraphs body =
+                visit.call().allowQueryParameters().body(Schema.ChangeGraphs.class);
+        List<Integer> cells =
+                Stream.concat(
+                                Stream.of(fleet.link().self()),
+                                cellsOf(
+                                        fleet.graphs(
+                                                visit.principal(),
+                                                body.graphs(),
+                                                body.after(),
+                                                Integer.MAX_VALUE)))
+                        .distinct()
+                        .toList();
         Collection<Schema.GraphPlans> pages =
-                requireAll(gather(cells(), cell -> ask(visit, cell, Schema.GraphPlans.class)))
+                requireAll(gather(cells, cell -> ask(visit, cell, Schema.GraphPlans.class)))
                         .values();
         Optional<String> end =
                 pages.stream().flatMap(page -> page.next().stream()).min(Comparator.naturalOrder());
@@ -439,5 +441,37 @@ final class FleetLists {
                                 .valueStream()
                                 .noneMatch(each -> each.path("name").asString().equals(name)));
         return pages.keySet();
+    }
+
+    private Route route(String path) {
+        return routes.stream()
+                .filter(each -> each.method().equals("GET") && each.path().equals(path))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A graph as its owner shows it. */
+    Reply show(Visit visit, String id, int status) {
+        Call call =
+                json.get(
+                        "/v1/graphs/" + id,
+                        Map.of("graph", id),
+                        Map.of(),
+                        Map.of("authorization", "Bearer " + visit.secret()));
+        Reply reply =
+                proxy.atOwner(
+                        new Visit(
+                                route("/v1/graphs/{graph}"),
+                                call,
+                                visit.principal(),
+                                visit.secret(),
+                                0),
+                        id);
+        return new Reply.Bytes(status, json.content(reply), "application/json", Map.of());
+    }
+
+    private static Stream<Integer> cellsOf(List<Placement> rows) {
+        return rows.stream()
+                .flatMap(row -> Stream.concat(Stream.of(row.cell()), row.destination().stream()));
     }
 }

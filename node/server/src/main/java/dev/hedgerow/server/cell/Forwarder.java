@@ -122,7 +122,7 @@ final class Forwarder {
         boolean isRead = visit.route().method().equals("GET");
         boolean canRepeat = isRead || call.key().isPresent();
         HttpRequest.Builder request = request(visit, hop, member);
-        CellClient.Exchange exchange = client.open(peer, member);
+        CellClient.Exchange exchange = client.open(peer, member, visit.principal().tenant());
         boolean isRelayed = false;
         try {
             HttpResponse<InputStream> response = exchange.send(request, isRead);
@@ -141,7 +141,8 @@ final class Forwarder {
             }
             byte[] body = response.body().readAllBytes();
             if (response.statusCode() == Problems.status(Failure.MOVED)) {
-                throwIfRepeatable(Problems.parse(body), canRepeat && peer.members().size() > 1);
+                throwIfOfTheRoute(
+                        hop, Problems.parse(body), canRepeat && peer.members().size() > 1);
             }
             return new Reply.Bytes(response.statusCode(), body, type, headers);
         } catch (IOException e) {
@@ -153,8 +154,12 @@ final class Forwarder {
         }
     }
 
-    private static void throwIfRepeatable(HedgerowException problem, boolean hasAnotherMember) {
-        if (problem.failure() == Failure.MOVED) {
+    private static void throwIfOfTheRoute(
+            Router.Hop hop, HedgerowException problem, boolean hasAnotherMember) {
+        if (problem.failure() == Failure.MOVED
+                || problem.failure() == Failure.OUTCOME_UNKNOWN
+                || (hop.graph().isPresent()
+                        && problem.context().containsKey(CellLink.UNREACHABLE))) {
             throw problem;
         }
         if (hasAnotherMember && NOT_BEGUN.contains(problem.failure())) {

@@ -79,7 +79,7 @@ final class GraphProxy {
                                 .filter(_ -> visit.hops() > 0)
                                 .map(GraphId::new));
         if (hop.graph().isEmpty()) {
-            return withoutOwner(visit, graph, hop.cell());
+            return withoutOwner(visit, graph);
         }
         if (hop.cell() == fleet.link().self()) {
             Reply reply = visit.here();
@@ -105,15 +105,10 @@ final class GraphProxy {
         return reply;
     }
 
-    /**
-     * The cell that had the name can replay its rename or deletion. Its memory of a move is out of
-     * date.
-     */
-    private Reply withoutOwner(Visit visit, String graph, int former) {
+    /** The route reports the missing graph. This cell's memory of a move is out of date. */
+    private static Reply withoutOwner(Visit visit, String graph) {
         try {
-            return visit.call().key().isPresent() || visit.route().method().equals("DELETE")
-                    ? inCell(visit, former)
-                    : visit.here();
+            return visit.here();
         } catch (HedgerowException e) {
             throw e.failure() == Failure.MOVED
                     ? HedgerowException.of(

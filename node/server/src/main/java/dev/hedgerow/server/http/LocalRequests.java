@@ -61,11 +61,15 @@ public final class LocalRequests {
         return json.object(content(route.handler().handle(call)));
     }
 
-    /** A call of a route without path parameters. */
-    public Call get(String path, Map<String, String> query, Map<String, String> headers) {
+    /** A call without a body, for the handler of a route. */
+    public Call get(
+            String path,
+            Map<String, String> parameters,
+            Map<String, String> query,
+            Map<String, String> headers) {
         return new Call(
                 new Call.Head("GET", path, headers, ""),
-                Map.of(),
+                parameters,
                 query,
                 new LocalContent(new byte[0], false));
     }

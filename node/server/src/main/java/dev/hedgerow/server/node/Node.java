@@ -25,6 +25,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.operations.OperationType;
@@ -291,6 +292,12 @@ public final class Node implements AutoCloseable {
 
     private InstanceSpec spec(NodeConfiguration configuration, String address) {
         var runtime = Runtime.getRuntime();
+        if (cells.link().topology().isDistributed()
+                && Membership.isWildcard(configuration.cell().advertised(address))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_CONFIGURATION,
+                    "This node listens on all addresses, so other cells would not know where to reach it: add --advertise HOST");
+        }
         Tier tier = cells.link().topology().tier();
         return new InstanceSpec(
                 configuration.cell().advertised(address),
@@ -330,7 +337,7 @@ public final class Node implements AutoCloseable {
 
     /** See {@link Store#writeFailure}. */
     public Optional<HedgerowException> writeFailure() {
-        return store.writeFailure();
+        return store.writeFailure().or(cells.link()::removal);
     }
 
     /** Calls this when the node cannot go on as a member of its cluster. The process must end. */

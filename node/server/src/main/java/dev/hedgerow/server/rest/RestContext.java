@@ -225,7 +225,7 @@ public final class RestContext {
         return token.orElseThrow(() ->
                 HedgerowException.of(
                         Failure.UNAUTHENTICATED,
-                        "The request has no bearer token; send the one in the file 'token' of the node's data directory"));
+                        "The request has no bearer token; send the one in the file 'token' of the node's data directory, in a fleet that of the control cell"));
     }
 
     public static String graph(Call call) {

@@ -1518,6 +1518,16 @@ paths:
       responses:
         "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/graphs:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    get:
+      tags: [fleet]
+      operationId: listCellGraphs
+      description: Lists the graphs of all tenants in a cell by id, with the deleted and the arriving ones.
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: The placements, content: {application/json: {schema: {$ref: "#/components/schemas/PlacementPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/tiers:
     get:
       tags: [fleet]
@@ -3076,7 +3086,7 @@ components:
         cell: {type: string}
         tier: {type: string}
         parent: {type: string}
-        state: {type: string, enum: [reserved, active, moving]}
+        state: {type: string, enum: [reserved, active, moving, deleted]}
         destination: {type: string, description: "The cell to which it is moving"}
         epoch: {type: integer, description: "Grows with each attempt to move it"}
         route: {type: array, items: {type: string}, description: "The URLs of the cell's nodes. Every other node forwards to them."}
@@ -3097,6 +3107,13 @@ components:
       properties:
         chosen: {type: string, description: "Absent if no cell can take it"}
         candidates: {type: array, items: {$ref: "#/components/schemas/PlacementCandidate"}}
+    PlacementPage:
+      description: "A page of placements. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [placements]
+      properties:
+        placements: {type: array, items: {$ref: "#/components/schemas/Placement"}}
+        next: {type: string}
     PlanStep:
       description: "A step of the last plan; steps of subqueries are indented."
       type: object

@@ -11,6 +11,8 @@ import dev.hedgerow.testsupport.Mutant;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -274,6 +276,14 @@ class CellsTest {
         assertThat(west.ask(acme, "GET", "/v1/graphs", null).body())
                 .contains("shop")
                 .doesNotContain(own);
+        assertThat(
+                        west.ask(
+                                        acme,
+                                        "POST",
+                                        "/v1/graphs",
+                                        Map.of("name", "x", "placement", Map.of("cell", "control")))
+                                .status())
+                .isEqualTo(403);
         assertThat(west.routes())
                 .filteredOn(route ->
                         route.path()
@@ -395,9 +405,7 @@ class CellsTest {
         assertThat(west.post("/v1/graphs/shop/reviews", Map.of("from", "try")).status())
                 .isEqualTo(201);
 
-        while (!west.get("/v1/webhooks").body().contains("op_")) {
-            Thread.onSpinWait();
-        }
+        await("/v1/webhooks", "op_");
         assertThat(west.delete("/v1/webhooks/all").status()).isEqualTo(200);
         assertThat(west.delete("/v1/webhooks/all").status()).isEqualTo(404);
     }
@@ -514,5 +522,75 @@ class CellsTest {
                 .asString()
                 .contains("east does not answer");
         assertThat(loads()).containsExactly(0, 4, 0);
+    }
+
+    @Test
+    void repeatedPurgeSparesTheNextGraphOfItsNameInAnotherCell() {
+        fleet.create("shop", "east");
+        var key = Map.of("Idempotency-Key", "purge");
+        String first =
+                west.ask(west.token(), "DELETE", "/v1/graphs/shop?purge=true", null, key)
+                        .text("id");
+        fleet.create("shop", "west");
+
+        assertThat(
+                        west.ask(west.token(), "DELETE", "/v1/graphs/shop?purge=true", null, key)
+                                .text("id"))
+                .isEqualTo(first);
+        assertThat(towns(west, "shop")).isEqualTo("shop");
+    }
+
+    @Test
+    void routeThroughADeadCellHealsAndACreationIsReplayedAfterMoves() throws IOException {
+        fleet.add("north", "standard");
+        var creation = Map.of("name", "shop", "placement", Map.of("cell", "east"));
+        String id = west.post("/v1/graphs", creation, "Idempotency-Key", "create").text("id");
+        assertThat(towns(west, "shop")).isEmpty();
+        List.of("north", "control")
+                .forEach(cell -> run("/v1/moves", Map.of("graph", "shop", "to", cell)));
+
+        fleet.stop("north");
+
+        assertThat(towns(west, "shop")).isEmpty();
+        assertThat(west.post("/v1/graphs", creation, "Idempotency-Key", "create").text("id"))
+                .isEqualTo(id);
+    }
+
+    @Test
+    void newGraphsAvoidACellThatHasJustStopped() {
+        fleet.stop("east");
+
+        List.of("a", "b", "c", "d").forEach(west::towns);
+
+        assertThat(loads()).containsExactly(2, 0, 2);
+    }
+
+    @Test
+    void cancelledDrainEndsTheMoveThatWaitsForABusyGraph() throws IOException {
+        fleet.create("shop", "east");
+        try (var upload = new Socket(InetAddress.getLoopbackAddress(), fleet.cell("east").port())) {
+            String head =
+                    "POST /v1/graphs/shop/load HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/x-ndjson\r\nContent-Length: 9999\r\n\r\n";
+            upload.getOutputStream()
+                    .write(
+                            (head.formatted(west.token())
+                                            + "{\"type\": \"Town\", \"data\": {\"code\": \"A\"}}\n")
+                                    .getBytes(StandardCharsets.UTF_8));
+            await("/v1/operations?state=in-flight&graph=shop", "load");
+            String drain = west.post("/v1/cells/east/drain", null).text("id");
+            await("/v1/cells", "moving");
+
+            west.post("/v1/operations/" + drain + "/cancel", null);
+
+            assertThat(west.ended(drain).get("state").asString()).isEqualTo("cancelled");
+            await("/v1/placements/shop", "active");
+        }
+        assertThat(fleet.cellOf("shop")).isEqualTo("east");
+    }
+
+    private void await(String path, String text) {
+        while (!west.get(path).body().contains(text)) {
+            Thread.onSpinWait();
+        }
     }
 }

@@ -507,6 +507,7 @@ class OpenapiLiveTest {
             recorded("listCells", server.get("/v1/cells"));
             recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
             recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));
+            recorded("listCellGraphs", server.get("/v1/cells/control/graphs"));
             recorded("planMoves", server.get("/v1/fleet/plan"));
             recorded("drainCell", server.post("/v1/cells/control/drain", null));
             recorded("rebalanceFleet", server.post("/v1/fleet/rebalance", null));

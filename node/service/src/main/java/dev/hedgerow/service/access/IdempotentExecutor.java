@@ -70,6 +70,15 @@ public final class IdempotentExecutor {
 
     /** The result of the first request with the key. */
     public Optional<String> previousResult(Principal principal, Optional<String> key, String act) {
+        return stored(principal, key).map(receipt -> readResult(receipt, act));
+    }
+
+    /** The same for whichever action has used the key. */
+    public Optional<String> anyResult(Principal principal, String key) {
+        return stored(principal, Optional.of(key)).map(receipt -> Tuple.decode(receipt).string(1));
+    }
+
+    private Optional<byte[]> stored(Principal principal, Optional<String> key) {
         if (key.isEmpty()) {
             return Optional.empty();
         }
@@ -81,7 +90,7 @@ public final class IdempotentExecutor {
                                 throw new NotYet();
                             });
             return outcome instanceof Store.Outcome.Replayed<String>(byte[] receipt, _)
-                    ? Optional.of(readResult(receipt, act))
+                    ? Optional.of(receipt)
                     : Optional.empty();
         } catch (NotYet e) {
             return Optional.empty();

@@ -139,6 +139,10 @@ public final class TokenCache {
                 return now.get(key).map(Reader.Entry::tuple);
             }
         }
+        link.removal()
+                .ifPresent(removed -> {
+                    throw removed;
+                });
         Tuple cached = trusted.passed(environment.clock()) ? null : rows.getIfPresent(key);
         if (cached != null) {
             return Optional.of(cached);

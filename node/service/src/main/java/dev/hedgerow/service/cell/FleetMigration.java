@@ -142,7 +142,11 @@ public final class FleetMigration implements OperationType<Request> {
         try {
             reports.add(local.migrateAll(request, steps));
             for (OperationId child : children.answers().values()) {
-                reports.add(await(request, child, steps));
+                reports.add(
+                        steps.run(
+                                "wait for " + child,
+                                Report.class,
+                                () -> await(request, child, steps)));
             }
         } catch (HedgerowException e) {
             if (e.failure() == Failure.CANCELLED) {

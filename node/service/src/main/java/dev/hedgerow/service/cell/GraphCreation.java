@@ -5,6 +5,7 @@ import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
@@ -30,6 +31,10 @@ public record GraphCreation(
 
     public Graph create(Request request, Function<Transaction, GraphId> register) {
         Principal principal = request.principal();
+        request.wanted()
+                .cell()
+                .ifPresent(_ ->
+                        authorizer.checkOperator(principal, AccessLevel.WRITE, "choose a cell"));
         authorizer.checkStorage(principal);
         try (var change = parts.cells().catalog().begin()) {
             Function<Transaction, String> create =

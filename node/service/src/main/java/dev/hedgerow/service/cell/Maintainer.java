@@ -62,7 +62,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
     /**
      * @param repair what applying does; empty if a person must act
      */
-    public record Finding(
+    public record Discrepancy(
             String subject, String problem, Optional<String> repair, boolean applied) {}
 
     /**
@@ -70,7 +70,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
      *
      * @param open the findings that remain, also those that are not listed
      */
-    public record Report(long graphs, long deferred, long open, List<Finding> findings) {}
+    public record Report(long graphs, long deferred, long open, List<Discrepancy> findings) {}
 
     private record Inventory(List<Placements.Copy> graphs, List<String> volumes) {}
 
@@ -164,7 +164,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
         private final Map<Integer, String> answered = new HashMap<>();
         private final Map<GraphId, List<Placements.Copy>> unexpected = new TreeMap<>();
         private final Set<GraphId> absent = new TreeSet<>();
-        private final List<Finding> findings = new ArrayList<>();
+        private final List<Discrepancy> findings = new ArrayList<>();
         private boolean isComplete = true;
         private long graphs;
         private long deferred;
@@ -217,7 +217,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
             graphs += stored.size();
             try (var now = parts.store().snapshot()) {
                 placements
-                        .in(now, cell.number())
+                        .in(now, cell.number(), "")
                         .forEach(row -> {
                             Placements.Copy copy = stored.get(row.graph());
                             if (copy != null && copy.matches(row)) {
@@ -319,7 +319,8 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
                             subject,
                             repair);
                 }
-                findings.add(new Finding(subject, problem, Optional.of(repair), request.apply()));
+                findings.add(
+                        new Discrepancy(subject, problem, Optional.of(repair), request.apply()));
             } catch (HedgerowException e) {
                 if (e.failure().kind().ours()) {
                     throw e;
@@ -329,7 +330,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
         }
 
         private void note(String subject, String problem) {
-            findings.add(new Finding(subject, problem, Optional.empty(), false));
+            findings.add(new Discrepancy(subject, problem, Optional.empty(), false));
         }
     }
 }

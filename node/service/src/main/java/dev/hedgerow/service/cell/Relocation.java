@@ -7,6 +7,7 @@ import dev.hedgerow.cells.Placement;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.AttachedOperation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
@@ -90,7 +91,7 @@ public final class Relocation implements OperationType<Relocation.Request> {
     private Stream<Placement> roots(Reader reader, Cell cell) {
         return parts.cells()
                 .placements()
-                .in(reader, cell.number())
+                .in(reader, cell.number(), "")
                 .filter(row -> row.parent().isEmpty() && row.state().isLive());
     }
 
@@ -154,6 +155,9 @@ public final class Relocation implements OperationType<Relocation.Request> {
         MoveGraph move = moves.get();
         AttachedOperation child =
                 parts.operations().attach(move.kind(), request, move.targets(request), origin);
+        parts.environment()
+                .threads()
+                .start("relocation", () -> cancelWith(parent, child.steps().id()));
         try {
             move.run(request, child.steps());
             child.succeed(Map.of("graph", graph.name(), "to", to.name()));
@@ -162,6 +166,19 @@ public final class Relocation implements OperationType<Relocation.Request> {
                     e instanceof HedgerowException known ? known.failure() : Failure.INTERNAL,
                     String.valueOf(e.getMessage()));
             throw e;
+        }
+    }
+
+    /** The worker is inside the child, so another thread passes a cancellation on. */
+    private void cancelWith(Steps parent, OperationId child) {
+        try {
+            while (!parts.operations().await(child, Duration.ofSeconds(1)).state().ended()) {
+                parent.progress().check();
+            }
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.CANCELLED) {
+                var _ = parts.operations().cancel(child, parent.origin().actor());
+            }
         }
     }
 }

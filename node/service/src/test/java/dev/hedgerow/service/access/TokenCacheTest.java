@@ -163,4 +163,15 @@ class TokenCacheTest implements CellNetwork {
             return false;
         }
     }
+
+    @Test
+    void removedCellRefusesItsCachedTokensAtOnce() {
+        assertThat(cache.get(TOKEN)).isPresent();
+        registry.transact(tx -> control.cells().remove(tx, "east"));
+        assertThat(control.link().refresh().peers()).hasSize(1);
+
+        assertThatThrownBy(cache::follow).hasMessageContaining("removed");
+
+        assertThatThrownBy(() -> cache.get(TOKEN)).hasMessageContaining("removed");
+    }
 }

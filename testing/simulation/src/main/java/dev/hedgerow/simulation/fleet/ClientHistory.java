@@ -73,7 +73,11 @@ final class ClientHistory {
             graph.acknowledged = row;
             counts.acknowledge();
         } else if (row.changed() == before.changed()) {
-            InvariantViolation.unless(row.equals(before), "%s is now placed as %s", graph, row);
+            InvariantViolation.unless(
+                    row.equals(before),
+                    "%s was placed differently by the same change: %s",
+                    graph,
+                    row);
             counts.replay();
         }
     }

@@ -111,7 +111,7 @@ record RegistrySnapshot(
                     cells.put(
                             key.number(1),
                             new Cell(entry.tuple().string(1), entry.tuple().string(3)));
-            case "beat", "space", "report", "tier", "topology", "former" -> {}
+            case "beat", "space", "report", "tier", "topology", "deleted-graphs" -> {}
             case "slots", "graphs" -> counters.put(key.toString(), Transaction.counter(entry));
             default -> index.add(key.toString());
         }
