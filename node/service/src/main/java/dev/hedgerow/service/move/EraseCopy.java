@@ -107,7 +107,9 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
             }
             Deadline deadline = clock.deadline(WAIT_MAX);
             Answer answer;
-            while (!(answer = link.call(cell, ERASE, request)).isErased()) {
+            for (answer = link.call(cell, ERASE, request);
+                    !answer.isErased();
+                    answer = link.call(cell, ERASE, request)) {
                 steps.progress().at(0, "done, waiting for the cell " + link.peer(cell).name());
                 if (deadline.passed(clock)) {
                     throw HedgerowException.of(

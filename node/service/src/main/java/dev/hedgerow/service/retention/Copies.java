@@ -5,6 +5,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.KeyRange;
@@ -44,7 +45,15 @@ public final class Copies {
 
     public Copies(Store store, Graphs graphs) {
         this.store = store;
-        sources.put(BACKUP, (now, graph) -> backupsSince(now, graph.created()));
+        sources.put(
+                BACKUP,
+                (now, graph) ->
+                        backupsSince(now, graph.created())
+                                .map(each ->
+                                        graph.tenant().equals(AccessTokens.TENANT)
+                                                ? each
+                                                : "of the operator"
+                                                        + each.substring(each.lastIndexOf(','))));
         sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
         sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
         sources.put(EXPORT, (now, graph) -> recorded(now, graph, EXPORT));
