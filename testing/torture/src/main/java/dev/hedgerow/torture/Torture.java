@@ -114,7 +114,7 @@ public final class Torture {
                 cluster.useSessions();
             }
             cluster.start();
-            var endpoints = new Endpoints(cluster.nodes());
+            var endpoints = new Endpoints(cluster.nodes(), true);
             var registers =
                     List.of(
                             new RegisterWorkload(
@@ -301,7 +301,7 @@ public final class Torture {
                     Files.writeString(
                             node.data().resolve("token"), nodes.getFirst().token().orElseThrow());
                 }
-                try (var endpoints = new Endpoints(nodes)) {
+                try (var endpoints = new Endpoints(nodes, false)) {
                     return run(nodes, endpoints, time, new SplittableRandom(seed));
                 }
             } finally {
