@@ -97,3 +97,13 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "After registry-grace this node refuses all tokens. Start the control cell."}
+      - alert: HedgerowCellSilent
+        expr: hedgerow_cells_silent > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "A cell sends no heartbeat. See `hedgerow cell list`; start or replace its instance."}
+      - alert: HedgerowFleetDiffers
+        expr: hedgerow_fleet_findings > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "`hedgerow fleet reconcile` shows the differences."}

@@ -10,6 +10,9 @@ import dev.hedgerow.client.http.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Cells, tiers, instances, volumes and placements. */
 public final class Fleet {
@@ -19,12 +22,36 @@ public final class Fleet {
         this.transport = transport;
     }
 
+    /** Those of the cells that answer. */
     public List<Instance> instances() {
-        return transport.get("/v1/instances", Instance.Page.class).instances();
+        return instances(_ -> {});
     }
 
+    /**
+     * @param silent gets the name of each cell that does not answer
+     */
+    public List<Instance> instances(Consumer<String> silent) {
+        return all(
+                "/v1/instances",
+                Instance.Page.class,
+                page -> new Part<>(page.instances(), page.next(), page.silentCells()),
+                silent);
+    }
+
+    /** Those of the cells that answer. */
     public List<Volume> volumes() {
-        return transport.get("/v1/volumes", Volume.Page.class).volumes();
+        return volumes(_ -> {});
+    }
+
+    /**
+     * @param silent gets the name of each cell that does not answer
+     */
+    public List<Volume> volumes(Consumer<String> silent) {
+        return all(
+                "/v1/volumes",
+                Volume.Page.class,
+                page -> new Part<>(page.volumes(), page.next(), page.silentCells()),
+                silent);
     }
 
     /** The cell of a graph. */
@@ -121,5 +148,25 @@ public final class Fleet {
             after = page.next();
         } while (after.isPresent());
         return all;
+    }
+
+    private record Part<T>(
+            List<T> items, Optional<String> next, Optional<List<String>> silentCells) {}
+
+    private <P, T> List<T> all(
+            String path, Class<P> type, Function<P, Part<T>> parts, Consumer<String> silent) {
+        var items = new ArrayList<T>();
+        var cells = new TreeSet<String>();
+        Optional<String> after = Optional.empty();
+        do {
+            Part<T> part =
+                    parts.apply(
+                            transport.get(Paths.of(path).with("after", after).toString(), type));
+            items.addAll(part.items());
+            part.silentCells().ifPresent(cells::addAll);
+            after = part.next();
+        } while (after.isPresent());
+        cells.forEach(silent);
+        return items;
     }
 }

@@ -288,4 +288,10 @@ public final class Membership {
     public static boolean isWildcard(String address) {
         return address.matches("(\\w+://)?[\\[\\]0.:]+:\\d+");
     }
+
+    /** Whether a store has joined a fleet as a further cell. */
+    public static boolean hasJoined(Store store) {
+        return store.transact(tx ->
+                tx.get(SELF).filter(row -> row.tuple().number(0) != Cell.CONTROL).isPresent());
+    }
 }

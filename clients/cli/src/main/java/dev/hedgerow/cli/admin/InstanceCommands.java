@@ -31,7 +31,15 @@ public final class InstanceCommands {
         if (ofProvider) {
             return session.answer(session.node().machines().show(), this::print);
         }
-        List<Instance> instances = session.node().fleet().instances();
+        List<Instance> instances =
+                session.node()
+                        .fleet()
+                        .instances(cell ->
+                                session.terminal()
+                                        .err()
+                                        .println(
+                                                "The cell %s does not answer, so its instances are missing; see --provider"
+                                                        .formatted(cell)));
         Table table =
                 Table.of(
                         "INSTANCE",

@@ -30,7 +30,15 @@ public final class VolumeCommands {
         if (ofProvider) {
             return session.answer(session.node().machines().show(), this::print);
         }
-        List<Volume> volumes = session.node().fleet().volumes();
+        List<Volume> volumes =
+                session.node()
+                        .fleet()
+                        .volumes(cell ->
+                                session.terminal()
+                                        .err()
+                                        .println(
+                                                "The cell %s does not answer, so its volumes are missing; see --provider"
+                                                        .formatted(cell)));
         Table table =
                 Table.of(
                         "VOLUME",

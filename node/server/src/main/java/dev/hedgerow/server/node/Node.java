@@ -161,6 +161,9 @@ public final class Node implements AutoCloseable {
                 .cell()
                 .token()
                 .ifPresent(token -> Membership.join(store, cellClient, token, identity.instance()));
+        if (configuration.cell().isOnVolume()) {
+            VolumeStart.requireCell(store, identity.volume());
+        }
         UseCases.Quotas quotas = configuration.quotas();
         return Cells.open(
                 store,

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
@@ -10,6 +11,7 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.machines.VolumeHost;
+import dev.hedgerow.store.Store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +72,10 @@ public final class VolumeStart {
         Optional<Identity> before = Identity.read(mount.data());
         VolumeId volume = mount.disk().id();
         boolean hasStore = !DurableFiles.names(mount.data().resolve("store")).isEmpty();
-        if (!before.map(known -> known.volume().equals(volume) && (hasStore || mayJoin))
+        if (!before.map(
+                        known ->
+                                known.volume().equals(volume)
+                                        && (hasStore || (mayJoin && known.incarnation() == 0)))
                 .orElse(mount.isNew() && !hasStore)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
@@ -127,5 +132,15 @@ public final class VolumeStart {
                 Math.clamp(size - load.stored(), 0, load.free()),
                 size,
                 load.queryMemory());
+    }
+
+    /** Any other store would become the control cell of a new fleet. */
+    static void requireCell(Store store, VolumeId volume) {
+        if (!Membership.hasJoined(store)) {
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "The store on the volume %s is no cell: bring its data back, or give a new one its --cell-token"
+                            .formatted(volume));
+        }
     }
 }
