@@ -82,8 +82,7 @@ def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     home = tmp_path_factory.mktemp("node")
     (home / "exports").mkdir()
     lake = str(home / "exports")
-    archive = ("--archive-location", str(tmp_path_factory.mktemp("archive")))
-    node = Node(home, "--export-locations", lake, "--source-locations", lake, *archive)
+    node = Node(home, "--export-locations", lake, "--source-locations", lake)
     yield node
     node.kill()
 

@@ -23,7 +23,6 @@ from .errors import (
 )
 from .graph import Graph
 from .models import (
-    ArchivedBackup,
     Branch,
     Change,
     ChangedEntity,
@@ -36,7 +35,6 @@ from .models import (
     GraphStorage,
     Import,
     MergePreview,
-    MovePlan,
     NodeChange,
     Release,
     Resolution,
@@ -57,7 +55,6 @@ from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
     "AccessError",
-    "ArchivedBackup",
     "Branch",
     "CancelledError",
     "Change",
@@ -82,7 +79,6 @@ __all__ = [
     "Lock",
     "MergeConflictError",
     "MergePreview",
-    "MovePlan",
     "Node",
     "NodeChange",
     "NodeError",

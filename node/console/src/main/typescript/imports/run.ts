@@ -81,15 +81,7 @@ export class ImportRun {
     private isBegun = false;
     private isSent = false;
 
-    private readonly query: string;
-
-    /** The files of an import into an existing graph must go to its cell. */
-    constructor(
-        readonly files: File[],
-        graph: string | undefined,
-    ) {
-        this.query = graph ? `?graph=${encodeURIComponent(graph)}` : "";
-    }
+    constructor(readonly files: File[]) {}
 
     private async sendFiles(onProgress: OnProgress, signal: AbortSignal): Promise<void> {
         this.isBegun = true;
@@ -99,7 +91,7 @@ export class ImportRun {
             const text = `Sending ${file.name}`;
             onProgress({ text, done: before, total });
             await upload(
-                `${this.path}/files/${encodeURIComponent(file.name)}${this.query}`,
+                `${this.path}/files/${encodeURIComponent(file.name)}`,
                 file,
                 (bytes) => onProgress({ text, done: before + bytes, total }),
                 signal,
@@ -128,7 +120,7 @@ export class ImportRun {
         return this.withFiles(
             async () => {
                 onProgress({ text: "Reading the rows", done: 0, total: 0 });
-                const response = await send("POST", `${this.path}/proposal${this.query}`, {
+                const response = await send("POST", `${this.path}/proposal`, {
                     body: choices,
                     accept: "text/event-stream",
                     signal,
@@ -154,11 +146,7 @@ export class ImportRun {
         const body = { ...target, message: `Import ${names}`.slice(0, 200) };
         const load = async () => {
             onProgress({ text: "Loading the rows", done: 0, total: rows });
-            const response = await send("POST", `${this.path}/load${this.query}`, {
-                body,
-                accept: "text/event-stream",
-                signal,
-            });
+            const response = await send("POST", `${this.path}/load`, { body, accept: "text/event-stream", signal });
             return result<LoadedImport>(response, ({ done }) =>
                 onProgress({ text: "Loading the rows", done: Math.min(done, rows), total: rows }),
             );
@@ -179,7 +167,7 @@ export class ImportRun {
         if (this.isBegun) {
             this.isBegun = false;
             this.isSent = false;
-            await request("DELETE", this.path + this.query);
+            await request("DELETE", this.path);
         }
     }
 }

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Lists, watches and cancels operations. */
@@ -41,7 +40,6 @@ public final class Operations {
             Optional<Integer> limit,
             Optional<String> after) {
         var found = new ArrayList<Operation>();
-        var silent = new TreeSet<String>();
         Optional<String> next = after;
         int requested = limit.orElse(PAGE);
         do {
@@ -53,11 +51,9 @@ public final class Operations {
                             .with("after", next);
             Operation.Page page = transport.get(path.toString(), Operation.Page.class);
             found.addAll(page.operations());
-            page.silentCells().ifPresent(silent::addAll);
             next = page.next();
         } while (next.isPresent() && found.size() < requested);
-        return new Operation.Page(
-                found, next, Optional.of(List.copyOf(silent)).filter(cells -> !cells.isEmpty()));
+        return new Operation.Page(found, next);
     }
 
     /** Queues all tasks or none, and returns their operations in the same order. */

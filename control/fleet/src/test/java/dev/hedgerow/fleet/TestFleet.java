@@ -12,6 +12,7 @@ import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.Condition;
@@ -19,8 +20,10 @@ import java.util.concurrent.locks.Lock;
 
 /** A fleet with a store on a simulated disk and volumes in a real folder. */
 final class TestFleet implements AutoCloseable {
-    static final String SMALL = "small";
-    static final String LARGE = "large";
+    static final Tier SMALL = new Tier("small", 4, 1 << 20, 2);
+    static final Tier LARGE = new Tier("large", 50, 1 << 20, 10);
+    static final Owner ANNA = new Owner("default", "anna");
+    static final Owner BERT = new Owner("default", "bert");
 
     final ShiftedClock clock = new ShiftedClock();
     final Environment environment;
@@ -43,7 +46,7 @@ final class TestFleet implements AutoCloseable {
     }
 
     Fleet fleet(FleetFailpoints fleetFailpoints) {
-        return new Fleet(store, environment, volumes, fleetFailpoints);
+        return new Fleet(store, environment, List.of(SMALL, LARGE), volumes, fleetFailpoints);
     }
 
     /** Simulates the end of the process. Another one opens the same files. */
@@ -69,16 +72,20 @@ final class TestFleet implements AutoCloseable {
                 address, "here", "local", new Capacity(1000, 1L << 40, 1L << 30), Map.of());
     }
 
-    static VolumeSpec in(String tier) {
-        return new VolumeSpec("here", tier, LocalVolumes.NAME);
+    static VolumeSpec in(Tier tier) {
+        return new VolumeSpec("here", tier.name(), LocalVolumes.NAME);
     }
 
-    VolumeId register(String tier) {
+    VolumeId register(Tier tier) {
         return fleet.registerVolume(ids.volume(), in(tier)).id();
     }
 
-    VolumeId attached(String tier, Instance node) {
+    VolumeId attached(Tier tier, Instance node) {
         return fleet.attach(register(tier), node).id();
+    }
+
+    AllocateRequest request(Tier tier) {
+        return AllocateRequest.of(ANNA, ids.graph(), tier);
     }
 
     @Override

@@ -17,7 +17,9 @@ class TransitionsTest {
                 "instance\n"
                         + InstanceState.TRANSITIONS.diagram()
                         + "\nvolume\n"
-                        + VolumeState.TRANSITIONS.diagram();
+                        + VolumeState.TRANSITIONS.diagram()
+                        + "\nplacement\n"
+                        + PlacementState.TRANSITIONS.diagram();
         try (var file = TransitionsTest.class.getResourceAsStream("/states.txt")) {
             assertThat(file).isNotNull();
             assertThat(drawn).isEqualTo(new String(file.readAllBytes(), StandardCharsets.UTF_8));
@@ -31,8 +33,10 @@ class TransitionsTest {
                         Failure.WRONG_STATE,
                         () ->
                                 InstanceState.TRANSITIONS.checked(
-                                        "in_x", InstanceState.LOST, InstanceState.JOINING));
+                                        "in_x", InstanceState.LOST, InstanceState.DRAINING));
 
-        assertThat(sentence).contains("in_x is lost", "joining", "ready, retired");
+        assertThat(sentence).contains("in_x is lost", "draining", "ready, retired");
+        assertThat(PlacementState.TRANSITIONS.allows(PlacementState.DELETED, PlacementState.ACTIVE))
+                .isFalse();
     }
 }

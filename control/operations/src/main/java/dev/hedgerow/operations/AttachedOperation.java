@@ -11,11 +11,7 @@ import dev.hedgerow.kernel.Failure;
  * expires.
  */
 public interface AttachedOperation {
-    Steps steps();
-
-    default Progress progress() {
-        return steps().progress();
-    }
+    Progress progress();
 
     void succeed(Object output);
 

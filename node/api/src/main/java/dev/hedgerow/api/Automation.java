@@ -78,7 +78,6 @@ public final class Automation {
                             oneOf = {
                                 "operation.failed",
                                 "source.failed",
-                                "instance.replaced",
                                 "graph.stale",
                                 "review.opened",
                                 "review.returned",

@@ -53,18 +53,10 @@ public record Operation(
     private static final Set<String> ENDED = Set.of("succeeded", "failed", "cancelled", "expired");
 
     /**
-     * A page of operations.
-     *
-     * @param next the position of the next page, empty on the last one
-     * @param silentCells did not answer, so their operations are missing
+     * A page of operations. {@code next} is the position of the next page, empty on the last one.
      */
     @SchemaName("OperationPage")
-    public record Page(
-            List<Operation> operations, Optional<String> next, Optional<List<String>> silentCells) {
-        public Page(List<Operation> operations, Optional<String> next) {
-            this(operations, next, Optional.empty());
-        }
-    }
+    public record Page(List<Operation> operations, Optional<String> next) {}
 
     /** Whether it has ended. An unknown state counts as running. */
     public boolean ended() {

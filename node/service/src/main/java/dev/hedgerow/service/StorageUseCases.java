@@ -1,6 +1,5 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -24,7 +23,7 @@ import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.GraphSizes;
-import dev.hedgerow.store.Backups.Backup;
+import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -111,19 +110,14 @@ public final class StorageUseCases {
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
         authorizer.checkErasure(principal, "change a retention");
         var _ =
-                idempotentExecutor
-                        .of(open.id())
-                        .execute(
-                                principal,
-                                key,
-                                "retain %s\n%s".formatted(open.id(), retention),
-                                tx -> {
-                                    // conflicts with a move and a hibernation
-                                    var _ = serviceDependencies.graphs().entry(tx, open.id());
-                                    var _ = open.findBranch(tx, Branch.MAIN);
-                                    scope(tx, open).retain(tx, retention);
-                                    return "";
-                                });
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        "retain %s\n%s".formatted(open.id(), retention),
+                        tx -> {
+                            scope(tx, open).retain(tx, retention);
+                            return "";
+                        });
         return show(principal, open.id().value());
     }
 
@@ -177,8 +171,6 @@ public final class StorageUseCases {
     /** Starts to erase a node with its edges from every commit and every file. */
     public OperationId erase(
             Principal principal, String graph, EntityKey.NodeKey node, Optional<String> key) {
-        // wakes it
-        var _ = authorizer.graph(principal, AccessLevel.ADMINISTER, "erase a node", graph);
         return start(
                 principal,
                 "erase a node",
@@ -211,34 +203,32 @@ public final class StorageUseCases {
      */
     public OperationId purge(Principal principal, String graph, Optional<String> key) {
         authorizer.checkErasure(principal, "purge a graph");
-        try (var change = serviceDependencies.cells().catalog().begin()) {
-            return start(
-                    principal,
-                    "purge a graph",
-                    key,
-                    "purge graph " + graph,
-                    (tx, origin) -> {
-                        Optional<CatalogEntry> deleted =
-                                serviceDependencies
-                                                .graphs()
-                                                .find(tx, principal.tenant(), graph)
-                                                .isPresent()
-                                        ? Optional.empty()
-                                        : deletion.find(tx.snapshot(), principal, graph);
-                        CatalogEntry entry =
-                                deleted.orElseGet(() ->
-                                        authorizer.graph(
-                                                tx,
-                                                principal,
-                                                AccessLevel.ADMINISTER,
-                                                "purge a graph",
-                                                graph));
-                        if (deleted.isEmpty()) {
-                            deletion.deleteNow(tx, entry, principal.actor());
-                        }
-                        return deletion.purge(tx, change, entry, origin);
-                    });
-        }
+        return start(
+                principal,
+                "purge a graph",
+                key,
+                "purge graph " + graph,
+                (tx, origin) -> {
+                    Optional<CatalogEntry> deleted =
+                            serviceDependencies
+                                            .graphs()
+                                            .find(tx, principal.tenant(), graph)
+                                            .isPresent()
+                                    ? Optional.empty()
+                                    : deletion.find(tx.snapshot(), principal, graph);
+                    CatalogEntry entry =
+                            deleted.orElseGet(() ->
+                                    authorizer.graph(
+                                            tx,
+                                            principal,
+                                            AccessLevel.ADMINISTER,
+                                            "purge a graph",
+                                            graph));
+                    if (deleted.isEmpty()) {
+                        deletion.deleteNow(tx, entry, principal.actor());
+                    }
+                    return deletion.purge(tx, entry, origin);
+                });
     }
 
     private OperationId start(
@@ -300,7 +290,7 @@ public final class StorageUseCases {
      */
     public CreatedBackup backup(
             Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up the node");
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "back up the node");
         String act = "backup " + folder;
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
         if (earlier.isPresent()) {

@@ -1,9 +1,5 @@
 package dev.hedgerow.cluster;
 
-import dev.hedgerow.cluster.upkeep.AddressBook;
-import dev.hedgerow.cluster.upkeep.Formats;
-import dev.hedgerow.cluster.upkeep.KeyRotation;
-import dev.hedgerow.cluster.upkeep.Upkeep;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Environment;
@@ -13,7 +9,6 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.LogFolders;
 import dev.hedgerow.raft.LogListener;
-import dev.hedgerow.raft.NodeCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.store.Store;
@@ -22,7 +17,6 @@ import dev.hedgerow.store.Stores;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -56,8 +50,7 @@ final class MemberStart {
     private final CompletableFuture<HedgerowException> failure;
 
     /** The parts of a running member. */
-    record Member(
-            MemberChecks store, ClusterRecords records, MemberRequests requests, Upkeep upkeep) {}
+    record Member(MemberChecks store, ClusterRecords records, MemberRequests requests) {}
 
     /**
      * @param failure completed when the node cannot go on
@@ -77,7 +70,6 @@ final class MemberStart {
     }
 
     Member open(StoreOptions options) {
-        Formats.check(folder.path());
         awaitRoom();
         var download = new StoreDownload(data, settings, this::group, environment);
         boolean copied = !folder.isCopied();
@@ -96,9 +88,7 @@ final class MemberStart {
 
     /** Empty if the store is too old for the leader's log. */
     private Optional<Member> tryOpen(StoreOptions options, LogEvents events, boolean copied) {
-        var book = new AddressBook(folder.path());
-        requireOwnAddress(book);
-        RatisGroups groups = groups(events, book);
+        RatisGroups groups = groups(events);
         Store store;
         try {
             store = Stores.open(data.resolve("store"), environment, options, groups);
@@ -115,21 +105,12 @@ final class MemberStart {
                         folder.secret(),
                         settings.addresses().keySet(),
                         environment.clock());
-        var upkeep =
-                new Upkeep(folder.path(), store, groups, book, new KeyFiles(records), environment);
         var checked =
                 new MemberChecks(
-                        store,
-                        data,
-                        requests,
-                        removed,
-                        upkeep,
-                        environment.clock(),
-                        failure::complete);
+                        store, data, requests, removed, environment.clock(), failure::complete);
         try {
             removed.start(environment.threads());
             groups.refuse(removed::contains);
-            upkeep.start(failure::complete);
             requests.serve(groups.transport());
             // the majority for which this node waits can need its copy first
             Path images = data.resolve("scratch").resolve("images");
@@ -143,7 +124,7 @@ final class MemberStart {
                 var _ = events.outdated.thenRun(this::failAsOutdated);
                 ReplicaChecksums.serve(store, groups.transport());
                 checked.start(environment.threads());
-                return Optional.of(new Member(checked, records, requests, upkeep));
+                return Optional.of(new Member(checked, records, requests));
             }
         } catch (RuntimeException | Error e) {
             checked.close();
@@ -154,14 +135,13 @@ final class MemberStart {
     }
 
     /** The groups, after the running members have said what they know about this node. */
-    private RatisGroups groups(LogEvents events, AddressBook book) {
+    private RatisGroups groups(LogEvents events) {
         var addresses = new HashMap<>(new LogFolders(group(settings.addresses())).members());
         Set<InstanceId> stored = Set.copyOf(addresses.keySet());
         addresses.putAll(settings.addresses());
         var groups = new RatisGroups(group(addresses), environment, events);
         try {
-            groups.system().locateBy(book::find);
-            requireOnlyOne(groups.transport(), settings, data);
+            requireOnlyOne(groups.transport());
             groups.learnProgress(stored.isEmpty() ? addresses.keySet() : stored);
         } catch (RuntimeException | Error e) {
             groups.system().close();
@@ -171,7 +151,7 @@ final class MemberStart {
     }
 
     /** Two processes with the same id could vote twice. */
-    static void requireOnlyOne(PeerTransport transport, ClusterSettings settings, Path data) {
+    private void requireOnlyOne(PeerTransport transport) {
         if (MemberRequests.isRunning(transport, settings.self())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -274,39 +254,6 @@ final class MemberStart {
             if (!WITHOUT_LEADER.contains(e.failure())) {
                 throw e;
             }
-        }
-    }
-
-    private void requireOwnAddress(AddressBook book) {
-        String known = book.find(settings.self()).orElse(settings.address());
-        if (!known.equals(settings.address())) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "%s has moved to %s. If that was interrupted, repeat it with --cluster-address; otherwise %s is an old copy and cannot be used"
-                            .formatted(settings.self(), known, data));
-        }
-    }
-
-    private final class KeyFiles implements KeyRotation.Holder {
-        private final ClusterRecords records;
-
-        KeyFiles(ClusterRecords records) {
-            this.records = records;
-        }
-
-        @Override
-        public Instant issued() {
-            return folder.certified();
-        }
-
-        @Override
-        public NodeCertificate renew() {
-            NodeCertificate old = folder.certificate();
-            NodeCertificate next =
-                    records.authority(old.authority())
-                            .renew(settings.self(), ClusterSettings.host(settings.address()), old);
-            folder.replace(next);
-            return next;
         }
     }
 }

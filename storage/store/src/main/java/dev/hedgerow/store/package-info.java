@@ -72,5 +72,4 @@
 @NullMarked
 package dev.hedgerow.store;
 
-import dev.hedgerow.store.Backups.Backup;
 import org.jspecify.annotations.NullMarked;

@@ -119,7 +119,10 @@ final class BrokenStores {
                     boolean postponed =
                             method.getName().equals("put")
                                     && arguments[1] instanceof Tuple
-                                    && ((Key) arguments[0]).tuple().string(0).equals("cell-graph");
+                                    && ((Key) arguments[0])
+                                            .tuple()
+                                            .string(0)
+                                            .equals("volume-graph");
                     return postponed
                             ? later.put((Key) arguments[0], arguments[1])
                             : call(tx, method, arguments);

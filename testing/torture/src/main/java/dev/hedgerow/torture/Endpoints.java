@@ -20,15 +20,9 @@ import org.neo4j.driver.net.ServerAddress;
 final class Endpoints implements AutoCloseable {
     private final AtomicReferenceArray<Endpoint> all;
     private final TableClients tables;
-    private final boolean isCluster;
     private final BoltDrivers drivers;
 
-    /**
-     * @param isCluster a node that runs alone routes to the name that the driver has used, which
-     *     does not exist here
-     */
-    Endpoints(List<PackagedNode> nodes, boolean isCluster) {
-        this.isCluster = isCluster;
+    Endpoints(List<PackagedNode> nodes) {
         tables = new TableClients(nodes.getFirst());
         drivers = new BoltDrivers(nodes.getFirst().token().orElseThrow());
         all = new AtomicReferenceArray<>(nodes.size());
@@ -39,14 +33,13 @@ final class Endpoints implements AutoCloseable {
 
     /** The clients of a node continue at the address of its newest start. */
     void connect(int node, PackagedNode started) {
-        Driver direct = drivers.connect(node, started);
         all.set(
                 node,
                 new Endpoint(
                         started.client(Duration.ZERO),
                         tables.connect(started),
-                        direct,
-                        isCluster ? drivers.routed() : direct));
+                        drivers.connect(node, started),
+                        drivers.routed()));
     }
 
     int size() {

@@ -28,9 +28,7 @@ public final class ScheduleCommands {
     int set(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(
-                            paramLabel = "ACTION",
-                            description = "refresh, promote, warm, compact or backup")
+            @Parameters(paramLabel = "ACTION", description = "refresh, promote, warm or compact")
                     String action,
             @Option(
                             names = "--every",

@@ -70,8 +70,8 @@ final class NodeDiagnosis {
         version(version);
         if (ready(node) && access(node)) {
             cluster(node);
-            acrossCells("graphs", () -> graphs(node));
-            acrossCells("sources", () -> node.sources().list().forEach(this::source));
+            graphs(node);
+            node.sources().list().forEach(this::source);
             operations(node);
             volumes(node);
         }
@@ -223,15 +223,8 @@ final class NodeDiagnosis {
     }
 
     private void graphs(HedgerowClient node) {
-        Graph.Page page = node.graphs().whole(Optional.empty());
-        List<Graph> graphs = page.graphs();
+        List<Graph> graphs = node.graphs().all();
         int before = findings.size();
-        page.offline()
-                .ifPresent(offline ->
-                        bad(
-                                "graphs",
-                                GraphCommands.offline(offline),
-                                "start the nodes of these cells; see 'hedgerow cell list'"));
         for (Graph graph : graphs) {
             graph.freshness().ifPresent(fresh -> graph(graph.name(), fresh));
         }
@@ -321,18 +314,6 @@ final class NodeDiagnosis {
             warn(check, room, "free disk space, or delete graphs");
         } else {
             good(check, room);
-        }
-    }
-
-    /** A silent cell is a finding, and does not end the diagnosis. */
-    private void acrossCells(String check, Runnable look) {
-        try {
-            look.run();
-        } catch (ClientException e) {
-            if (e.kind() != Failure.Kind.UNAVAILABLE) {
-                throw e;
-            }
-            bad(check, e.detail(), "start the nodes of that cell");
         }
     }
 }

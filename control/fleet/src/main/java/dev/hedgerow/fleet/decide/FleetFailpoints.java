@@ -2,10 +2,19 @@ package dev.hedgerow.fleet.decide;
 
 import dev.hedgerow.kernel.Failpoints;
 
-/** Failpoints in the procedures that attach and detach volumes. */
-public record FleetFailpoints(Failpoints<Attach> attach) {
+/** Failpoints in the procedures that place graphs and attach volumes. */
+public record FleetFailpoints(
+        Failpoints<Allocate> allocate, Failpoints<Attach> attach, Failpoints<Remove> remove) {
     public static FleetFailpoints none() {
-        return new FleetFailpoints(Failpoints.none());
+        return new FleetFailpoints(Failpoints.none(), Failpoints.none(), Failpoints.none());
+    }
+
+    public enum Allocate {
+        CHOSEN,
+        ROW_WRITTEN,
+        SLOT_TAKEN,
+        INDEXED,
+        COMMITTED
     }
 
     public enum Attach {
@@ -14,5 +23,10 @@ public record FleetFailpoints(Failpoints<Attach> attach) {
         RECORDED,
         DETACHING_RECORDED,
         PROVIDER_DETACHED
+    }
+
+    public enum Remove {
+        TOMBSTONE_WRITTEN,
+        FILES_REMOVED
     }
 }

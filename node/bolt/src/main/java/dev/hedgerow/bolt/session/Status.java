@@ -71,7 +71,6 @@ final class Status {
                     OVERLOADED,
                     UNAVAILABLE,
                     NO_CAPACITY,
-                    MOVED,
                     BEHIND,
                     DISK_FULL ->
                     "TransientError.General.DatabaseUnavailable";

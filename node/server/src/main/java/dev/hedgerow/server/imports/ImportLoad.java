@@ -1,6 +1,5 @@
 package dev.hedgerow.server.imports;
 
-import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -72,7 +71,6 @@ public final class ImportLoad {
                                     request.graph(),
                                     Schemas.print(proposal.schema()),
                                     request.graph(),
-                                    Requirements.NONE,
                                     Optional.empty());
             try {
                 return useCases.branches()

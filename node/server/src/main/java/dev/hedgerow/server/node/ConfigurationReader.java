@@ -193,9 +193,7 @@ public final class ConfigurationReader {
                 new ClusterOptions(
                         given(NodeOption.CLUSTER_ADDRESS),
                         (long) number(NodeOption.CLUSTER_LOG, 8, 65_536) << 20,
-                        join(),
-                        PeerDiscovery.read(this));
-        CellOptions cell = CellOptions.read(this);
+                        join());
         NodeConfiguration.EgressSettings egress = new EgressReader(this, data).read();
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
@@ -212,7 +210,6 @@ public final class ConfigurationReader {
                 quotas,
                 logs,
                 cluster,
-                cell,
                 egress);
     }
 
@@ -439,7 +436,7 @@ public final class ConfigurationReader {
         return value.text();
     }
 
-    int number(NodeOption nodeOption, int min, int max) {
+    private int number(NodeOption nodeOption, int min, int max) {
         Value value = value(nodeOption);
         try {
             int number = Integer.parseInt(value.text());

@@ -1,20 +1,21 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.fleet.Placement;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.StorageUseCases;
-import dev.hedgerow.store.Store;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,9 +26,9 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -46,7 +47,7 @@ final class NodeMeters implements AutoCloseable {
     private static final int PAGE = 500;
     private static final int OPERATIONS_MAX = 10_000;
 
-    private final Store store;
+    private final Fleet fleet;
     private final Graphs graphs;
     private final DeletedGraphs deleted;
     private final Queries queries;
@@ -70,14 +71,14 @@ final class NodeMeters implements AutoCloseable {
             int erasures) {}
 
     NodeMeters(
-            Store store,
+            Fleet fleet,
             Graphs graphs,
             Queries queries,
             Operations operations,
             DeletedGraphs deleted,
             Environment environment) {
         this.deleted = deleted;
-        this.store = store;
+        this.fleet = fleet;
         this.graphs = graphs;
         this.queries = queries;
         this.operations = operations;
@@ -85,7 +86,7 @@ final class NodeMeters implements AutoCloseable {
     }
 
     /** Registers the metrics and starts to count. */
-    void start(MeterRegistry meters, Path data, Environment environment) {
+    void start(MeterRegistry meters, Path data, VolumeId volume, Environment environment) {
         for (Freshness.State state : Freshness.State.values()) {
             String name = word(state);
             Gauge.builder("hedgerow.graphs", () -> counts.graphs().getOrDefault(name, 0))
@@ -135,19 +136,19 @@ final class NodeMeters implements AutoCloseable {
         new JvmThreadMetrics().bindTo(meters);
         new ProcessorMetrics().bindTo(meters);
         new UptimeMetrics().bindTo(meters);
-        environment.threads().start("metrics", () -> count());
+        environment.threads().start("metrics", () -> count(volume));
     }
 
     private static String word(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private void count() {
+    private void count(VolumeId volume) {
         Duration pause = Duration.ZERO;
         while (waited(pause)) {
             long begun = clock.nanos();
             try {
-                counts = counted();
+                counts = counted(volume);
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.DEBUG, "graphs and operations were not counted", e);
             }
@@ -169,23 +170,24 @@ final class NodeMeters implements AutoCloseable {
         }
     }
 
-    private Counts counted() {
+    private Counts counted(VolumeId volume) {
         var states = new TreeMap<String, Integer>();
         Duration lag = Duration.ZERO;
-        List<GraphId> all;
-        try (var now = store.snapshot()) {
-            all = graphs.all(now).toList();
-        }
-        for (GraphId graph : all) {
-            try {
-                Freshness found = queries.freshness(graphs.peek(graphs.entry(graph)), Branch.MAIN);
-                states.merge(word(found.state()), 1, Integer::sum);
-                lag = lag.compareTo(found.lag()) < 0 ? found.lag() : lag;
-            } catch (HedgerowException e) {
-                LOG.log(System.Logger.Level.DEBUG, "a graph was not counted", e);
+        Optional<String> after = Optional.empty();
+        do {
+            Page<Placement> page = fleet.graphsOn(volume, new Page.Request(PAGE, after));
+            for (Placement placement : page.items()) {
+                try {
+                    Freshness found =
+                            queries.freshness(graphs.open(placement.graph()), Branch.MAIN);
+                    states.merge(word(found.state()), 1, Integer::sum);
+                    lag = lag.compareTo(found.lag()) < 0 ? found.lag() : lag;
+                } catch (HedgerowException e) {
+                    LOG.log(System.Logger.Level.DEBUG, "a graph was not counted", e);
+                }
             }
-        }
-
+            after = page.next();
+        } while (after.isPresent());
         return new Counts(
                 states,
                 lag,

@@ -1,11 +1,9 @@
 package dev.hedgerow.server.node;
 
-import dev.hedgerow.cells.Cells;
-import dev.hedgerow.cells.Placement;
-import dev.hedgerow.cells.Topology;
 import dev.hedgerow.dynamodb.SystemTable;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Instance;
+import dev.hedgerow.fleet.Placement;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
@@ -28,7 +26,7 @@ final class RegistryTables {
 
     private RegistryTables() {}
 
-    static List<SystemTable> of(Fleet fleet, Cells cells, Operations operations) {
+    static List<SystemTable> of(Fleet fleet, Operations operations) {
         return List.of(
                 new Registry<>(
                         new Shape(
@@ -61,18 +59,16 @@ final class RegistryTables {
                                 "hedgerow-placements",
                                 GRAPH,
                                 List.of(
-                                        new SystemTable.Index("cell-index", "cell", GRAPH),
+                                        new SystemTable.Index("instance-index", INSTANCE, GRAPH),
+                                        new SystemTable.Index("tier-index", TIER, GRAPH),
                                         new SystemTable.Index("owner-index", "owner", GRAPH))),
                         (reader, id) ->
                                 GraphId.matches(id)
-                                        ? cells.placements().find(reader, new GraphId(id))
+                                        ? fleet.placement(reader, new GraphId(id))
                                         : Optional.empty(),
                         (reader, after, limit) ->
-                                cells.placements()
-                                        .all(reader, after.map(GraphId::new))
-                                        .limit(limit)
-                                        .toList(),
-                        row -> placement(row, cells.link().topology())),
+                                fleet.placements(reader, new Page.Request(limit, after)).items(),
+                        RegistryTables::placement),
                 new OperationsTable(operations));
     }
 
@@ -150,16 +146,21 @@ final class RegistryTables {
         return item;
     }
 
-    private static Map<String, Object> placement(Placement row, Topology topology) {
+    private static Map<String, Object> placement(Placement row) {
         Map<String, Object> item = new LinkedHashMap<>();
         item.put(GRAPH, row.graph().value());
         item.put("state", word(row.state()));
-        item.put("owner", row.tenant() + "/" + row.actor());
-        item.put("tenant", row.tenant());
-
+        item.put("owner", row.owner().toString());
+        item.put("tenant", row.owner().tenant());
+        item.put(TIER, row.tier());
         row.parent().ifPresent(graph -> item.put("parentGraphId", graph.value()));
-
-        topology.peer(row.cell()).ifPresent(cell -> item.put("cell", cell.name()));
+        item.put(VOLUME, row.volume().value());
+        row.route()
+                .host()
+                .ifPresent(host -> {
+                    item.put(INSTANCE, host.instance().value());
+                    item.put("address", host.address());
+                });
         item.put("epoch", row.epoch());
         return item;
     }

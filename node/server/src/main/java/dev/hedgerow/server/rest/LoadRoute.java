@@ -39,7 +39,7 @@ final class LoadRoute {
     }
 
     List<Route> routes() {
-        return List.of(Route.post("/v1/graphs/{graph}/load", this::load).asUpload());
+        return List.of(Route.post("/v1/graphs/{graph}/load", this::load));
     }
 
     /** The files and options of a load. */

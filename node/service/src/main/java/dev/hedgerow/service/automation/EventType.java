@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 public enum EventType {
     OPERATION_FAILED,
     SOURCE_FAILED,
-    INSTANCE_REPLACED,
     GRAPH_STALE,
     REVIEW_OPENED,
     REVIEW_RETURNED,

@@ -109,11 +109,6 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
 
     @Override
     public void run(Request request, Steps steps) {
-        steps.output(migrateAll(request, steps));
-    }
-
-    /** Migrates the graphs of this cell. */
-    public Report migrateAll(Request request, Steps steps) {
         var pattern = new GraphPattern(request.pattern());
         Schema schema = Schemas.parse("schema", request.schema());
         long total = steps.run("count", Long.class, () -> count(request.tenant(), pattern));
@@ -147,16 +142,7 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
             last = page.last();
             number++;
         } while (last.isPresent());
-        return report(changed, unchanged, failures);
-    }
-
-    public static Report sum(List<Report> reports) {
-        var failures = new FailedGraphs.Groups();
-        reports.forEach(each -> each.failures().forEach(failures::add));
-        return report(
-                reports.stream().mapToLong(Report::changed).sum(),
-                reports.stream().mapToLong(Report::unchanged).sum(),
-                failures);
+        steps.output(report(changed, unchanged, failures));
     }
 
     private static Report report(long changed, long unchanged, FailedGraphs.Groups failures) {

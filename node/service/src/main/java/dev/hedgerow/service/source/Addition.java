@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.SourceUseCases.Mode;
 import dev.hedgerow.service.SourceUseCases.Policy;
@@ -13,6 +14,7 @@ import dev.hedgerow.sources.SourcePlan;
 import dev.hedgerow.sources.SourceSchema;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -61,9 +63,9 @@ public record Addition(
                 upstream.password().isEmpty()
                         ? ""
                         : context.parts().egress().secrets().seal(upstream.password());
-        if (proposal.mode() == Mode.FOLLOW) {
-            SourceStore.requireRoom(tx, graph.entry().tenant(), upstream.address());
-        }
+        String freeSlot =
+                "hedgerow_"
+                        + new Ids(context.parts().environment()).body().toLowerCase(Locale.ROOT);
         Optional<String> slot =
                 proposal.mode() == Mode.FOLLOW
                         ? Optional.of(
@@ -72,7 +74,7 @@ public record Addition(
                                         graph.entry().tenant(),
                                         upstream.address(),
                                         password,
-                                        context.parts().environment()))
+                                        freeSlot))
                         : Optional.empty();
         return new SourceStore.Settings(
                 upstream.address(),

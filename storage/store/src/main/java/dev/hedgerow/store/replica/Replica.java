@@ -211,9 +211,6 @@ public final class Replica implements AutoCloseable {
         Optional<Position> added = addGroup(changes, batch);
         store(batch, changes);
         loads.apply(records);
-        List<KeyRange> signalled = loads.fences().apply(changes);
-        signalled.addAll(loaded);
-        Scopes.announce(changes, horizon);
         if (loaded.isEmpty()) {
             rows.onCommit(changes);
         } else {
@@ -222,7 +219,7 @@ public final class Replica implements AutoCloseable {
         watches.onCommit(changes, loaded, stamp);
         publish(group, entry, added);
         visible.run();
-        watches.committed(changes, signalled);
+        watches.committed(changes, loaded);
     }
 
     private void store(Batch batch, List<Versioned> changes) {

@@ -60,7 +60,6 @@ final class BatchScan implements EntryBatches {
         keepDecided();
         entryBatch.clear();
         if (!begun) {
-            bulkLoadRegistry.fences().checkRead(range);
             begun = true;
             at.seek(StorageFormat.beforeVersions(range.from().bytes()));
         }

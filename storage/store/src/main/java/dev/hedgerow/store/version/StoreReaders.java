@@ -92,10 +92,7 @@ public final class StoreReaders {
     private VersionedReader checked(RangeAt read, Runnable unpin) {
         CommitTimestamp at = read.at();
         try {
-            boolean isRecent =
-                    horizon.holds(at)
-                            && (read.keys().equals(KeyRange.ALL) || !horizon.needsScope(at));
-            if (!isRecent && !isReadable(read)) {
+            if (!horizon.holds(at) && !isReadable(read)) {
                 throw ProtectedTimestamps.expired(at);
             }
         } catch (RuntimeException | Error e) {

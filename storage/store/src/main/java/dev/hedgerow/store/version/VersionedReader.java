@@ -155,9 +155,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
             throw outside(key);
         }
         require(barrier.await(key));
-        Optional<Entry> found = find(key);
-        bulkLoadRegistry.fences().checkRead(key);
-        return found;
+        return find(key);
     }
 
     private Optional<Entry> find(Key key) {
@@ -227,7 +225,6 @@ public final class VersionedReader implements Reader, AutoCloseable {
                     case DESCENDING -> descend(range, limit, found, tombstoneRun);
                 }
             }
-            bulkLoadRegistry.fences().checkRead(range);
         }
         return found;
     }
@@ -241,9 +238,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         try (var tombstoneRun =
                 new TombstoneRunDetector(tombstoneRanges, Direction.ASCENDING, commitTimestamp)) {
-            boolean isLast = ascend(range, limit, SLICE_BYTES, found, tombstoneRun);
-            bulkLoadRegistry.fences().checkRead(range);
-            return new Slice(found, isLast);
+            return new Slice(found, ascend(range, limit, SLICE_BYTES, found, tombstoneRun));
         }
     }
 

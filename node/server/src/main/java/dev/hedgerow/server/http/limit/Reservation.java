@@ -10,11 +10,8 @@ public final class Reservation implements AutoCloseable {
 
     private record Share(Quota quota, String owner) {}
 
-    /** Counts the call for another owner, once. */
+    /** Counts the call for another owner. */
     public void join(Quota quota, String owner) {
-        if (shares.contains(new Share(quota, owner))) {
-            return;
-        }
         quota.begin(owner, bytes);
         shares.add(new Share(quota, owner));
     }

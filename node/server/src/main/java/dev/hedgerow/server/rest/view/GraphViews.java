@@ -43,8 +43,7 @@ public final class GraphViews {
                 summary.head().toString(),
                 summary.counts(),
                 Optional.of(QueryViews.freshness(summary.freshness())),
-                summary.lastOperation().map(OperationViews::withoutSteps),
-                summary.isHibernated());
+                summary.lastOperation().map(OperationViews::withoutSteps));
     }
 
     public static Graph.Storage storage(StorageUseCases.GraphStorage storage) {
