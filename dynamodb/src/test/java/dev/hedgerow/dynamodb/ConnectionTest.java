@@ -400,7 +400,11 @@ final class ConnectionTest {
             byte[] put = testServer.request("PutItem", PUT.formatted("a", "b"));
             running.send(put);
             running.send(testServer.request("ListTables", "{}"));
-            late.send(Arrays.copyOf(put, put.length - 1));
+            // until the server has read its header, the connection is idle and would be closed
+            var headers = new LinkedHashMap<>(testServer.headers("PutItem"));
+            headers.put("Expect", "100-continue");
+            byte[] begun = TestServer.request(headers, TestServer.bytes(PUT.formatted("c", "d")));
+            assertThat(late.ask(Arrays.copyOf(begun, begun.length - 1)).status()).isEqualTo(100);
             assertThat(
                             idle.ask(
                                             "GET / HTTP/1.1\r\nHost: x\r\n\r\n"
