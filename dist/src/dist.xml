@@ -39,5 +39,10 @@
       <directory>${project.basedir}/systemd</directory>
       <outputDirectory>systemd</outputDirectory>
     </fileSet>
+    <fileSet>
+      <directory>${project.basedir}</directory>
+      <outputDirectory/>
+      <includes><include>helm/**</include><include>monitoring/**</include></includes>
+    </fileSet>
   </fileSets>
 </assembly>

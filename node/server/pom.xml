@@ -19,6 +19,8 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>machines</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId></dependency>

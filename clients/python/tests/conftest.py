@@ -82,7 +82,8 @@ def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     home = tmp_path_factory.mktemp("node")
     (home / "exports").mkdir()
     lake = str(home / "exports")
-    node = Node(home, "--export-locations", lake, "--source-locations", lake)
+    archive = ("--archive-location", str(tmp_path_factory.mktemp("archive")))
+    node = Node(home, "--export-locations", lake, "--source-locations", lake, *archive)
     yield node
     node.kill()
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 import hedgerow
 
 COUNT = "MATCH (c:Customer {id_: 'gone'}) RETURN count(*)"
@@ -34,3 +36,18 @@ def test_deleted_graph_comes_back_until_it_is_purged(
     db.undelete_graph(id).delete(purge=True).wait()
 
     assert id not in [each.id for each in db.deleted_graphs()]
+
+
+def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> None:
+    shop.hibernate().wait()
+    assert shop.info().hibernated
+    assert not shop.wake().hibernated
+    made = shop.back_up().wait().output["backup"]
+    with hedgerow.connect() as client:
+        assert client.back_up_cell().wait().output["backup"] == client.backups()[0].id
+        assert client.backups(shop.name)[0].id == made
+        copy = client.restore_backup(shop.name, backup=made, name=shop.name + "-restored")
+        assert copy.info().commit == shop.info().commit
+    for move in (shop.plan_move, shop.move):
+        with pytest.raises(hedgerow.HedgerowError, match="already"):
+            move("control")

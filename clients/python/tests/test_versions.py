@@ -82,7 +82,8 @@ def test_review_is_decided_merged_and_undone(shop: hedgerow.Graph) -> None:
 def test_secret_of_a_token_is_not_printed(db: hedgerow.Client) -> None:
     token = db.create_token("reader", "read")
 
-    assert token.secret and token.secret not in repr(token)
+    assert token.secret
+    assert token.secret not in repr(token)
     assert token.id in [each.id for each in db.tokens()]
 
 

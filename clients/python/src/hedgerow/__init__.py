@@ -23,6 +23,7 @@ from .errors import (
 )
 from .graph import Graph
 from .models import (
+    ArchivedBackup,
     Branch,
     Change,
     ChangedEntity,
@@ -35,6 +36,7 @@ from .models import (
     GraphStorage,
     Import,
     MergePreview,
+    MovePlan,
     NodeChange,
     Release,
     Resolution,
@@ -55,6 +57,7 @@ from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
     "AccessError",
+    "ArchivedBackup",
     "Branch",
     "CancelledError",
     "Change",
@@ -79,6 +82,7 @@ __all__ = [
     "Lock",
     "MergeConflictError",
     "MergePreview",
+    "MovePlan",
     "Node",
     "NodeChange",
     "NodeError",

@@ -8,6 +8,7 @@ import socket
 import tempfile
 import time
 import uuid
+import warnings
 import weakref
 import zipfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -27,7 +28,7 @@ from .errors import HedgerowError, NodeError, UnavailableError, error_of
 T = TypeVar("T")
 
 #: After these codes, the node asks to repeat the call.
-_REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded"})
+_REPEATABLE = frozenset({"not_ready", "shutting_down", "overloaded", "moved"})
 _PAGE = 1000
 _FIRST_PAUSE = 0.05
 _LONGEST_PAUSE = 1.0
@@ -286,6 +287,10 @@ def pages(
     while left is None or left > 0:
         size = _PAGE if left is None else min(left, _PAGE)
         page = transport.json(Call("GET", address, {**query, "limit": size, "after": after}))
+        silent = {*page.get("silentCells", ()), *(each["cell"] for each in page.get("offline", ()))}
+        if silent:
+            message = f"The list of {name} is incomplete: no answer from {sorted(silent)}"
+            warnings.warn(message, RuntimeWarning, stacklevel=3)
         yield from page[name]
         after = page.get("next")
         left = None if left is None else left - len(page[name])

@@ -15,10 +15,11 @@ from ._address import find
 from ._frames import Frame, write_records
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
-from .automation import Task, Webhooks
+from .automation import Task, Webhooks, _body
 from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .fleet import Fleet
 from .graph import Graph, schema_text
-from .models import DeletedGraph, GraphInfo, Import, Token
+from .models import ArchivedBackup, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
@@ -60,6 +61,29 @@ class Client:
         found = pages(self._transport, path("deleted-graphs"), "graphs")
         return [build(DeletedGraph, each) for each in found]
 
+    def back_up_cell(self, *, key: str | None = None) -> Operation:
+        """Backs the server's cell up to the archive location now."""
+        call = Call("POST", path("backups"), key=key or new_key())
+        return operation_of(self._transport, self._transport.json(call))
+
+    def backups(self, graph: str | None = None) -> list[ArchivedBackup]:
+        """The archived backups of a graph's name, or of the server's cell, newest first."""
+        found = self._transport.json(Call("GET", path("backups"), {"graph": graph}))
+        return [build(ArchivedBackup, each) for each in found["backups"]]
+
+    def restore_backup(
+        self,
+        graph: str,
+        *,
+        backup: str | None = None,
+        name: str | None = None,
+        key: str | None = None,
+    ) -> Graph:
+        """Creates a graph from a backup, by default the newest. ``name`` gives it another name."""
+        body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
+        call = Call("POST", path("restores"), body=body, key=key or new_key())
+        return self.graph(self._transport.json(call)["name"])
+
     def undelete_graph(
         self, graph: str, *, name: str | None = None, key: str | None = None
     ) -> Graph:
@@ -69,7 +93,15 @@ class Client:
         return self.graph(self._transport.json(call)["name"])
 
     def create_graph(
-        self, name: str, schema: str | os.PathLike[str] | None = None, *, key: str | None = None
+        self,
+        name: str,
+        schema: str | os.PathLike[str] | None = None,
+        *,
+        tier: str | None = None,
+        zone: str | None = None,
+        cell: str | None = None,
+        parent: str | None = None,
+        key: str | None = None,
     ) -> Graph:
         """Creates a graph.
 
@@ -77,9 +109,14 @@ class Client:
             name: Its name.
             schema: The path of a ``.pg`` file, or a text in the schema language. Without it
                 the graph is open: it takes any labels and properties.
+            tier: In a fleet, the tier of its cell.
+            zone: A zone in which its cell has a node.
+            cell: Its cell.
+            parent: A graph with which it stays in one cell.
             key: The idempotency key.
         """
-        body = {"name": name, **({} if schema is None else schema_text(schema))}
+        where = _body(tier=tier, zone=zone, cell=cell, parent=parent)
+        body = {"name": name, "placement": where, **({} if schema is None else schema_text(schema))}
         self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
         return self.graph(name)
 
@@ -102,21 +139,23 @@ class Client:
         except NotFoundError:
             exists = False
         address = path("imports", new_key())
+        choices = {"graph": name} if exists else {}
         try:
             for table, data in frames.items():
                 with tempfile.TemporaryFile() as file:
                     write_records(table, data, file)
                     part = path("files", f"{table}.jsonl").removeprefix("/v1")
-                    self._transport.json(Call("PUT", address + part, content=file))
-            choices = {"graph": name} if exists else {}
-            proposal = self._transport.json(Call("POST", address + "/proposal", body=choices))
+                    self._transport.json(Call("PUT", address + part, choices, content=file))
+            proposal = self._transport.json(
+                Call("POST", address + "/proposal", choices, body=choices)
+            )
             body = {"graph": name, "create": not exists, "message": message or "Import frames"}
-            call = Call("POST", address + "/load", body=body, key=new_key())
+            call = Call("POST", address + "/load", choices, body=body, key=new_key())
             loaded = await_written(call, self._transport, f"import {name}", progress)
             return build(Import, proposal | loaded)
         finally:
             with suppress(HedgerowError):
-                self._transport.json(Call("DELETE", address))
+                self._transport.json(Call("DELETE", address, choices))
 
     def load_dump(
         self, name: str, file: str | os.PathLike[str], *, key: str | None = None
@@ -147,7 +186,7 @@ class Client:
         Args:
             name: The actor of its commits.
             right: Each right includes those before it.
-            graphs: The only graphs that it sees. Default: all.
+            graphs: The only graphs that it sees, or patterns such as ``cust/*``. Default: all.
             branches: The prefix of the branches that it can write, such as ``agent/``.
             queries: Limits it to running these stored queries of its ``graphs``.
             valid: How long it is valid. Default: until it is revoked.
@@ -206,6 +245,11 @@ class Client:
     def sources(self) -> Sources:
         """The databases and directories that graphs are kept equal to."""
         return Sources(self._transport)
+
+    @property
+    def fleet(self) -> Fleet:
+        """Cells, tiers and tenants."""
+        return Fleet(self._transport)
 
     def operation(self, id: str) -> Operation:
         """An operation by its id."""

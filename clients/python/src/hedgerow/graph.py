@@ -24,6 +24,7 @@ from .models import (
     GraphInfo,
     GraphStorage,
     MergePreview,
+    MovePlan,
     NodeChange,
     Release,
     Resolution,
@@ -639,6 +640,29 @@ class Graph:
     def compact(self, *, key: str | None = None) -> Operation:
         """Frees the disk space of history that the retention does not keep."""
         return operation_of(self._transport, self._post("compact", None, key))
+
+    def move(self, to: str, *, key: str | None = None) -> Operation:
+        """Moves the graph with its history and its subgraphs to another cell."""
+        body = {"graph": self.name, "to": to}
+        call = Call("POST", path("moves"), body=body, key=key or new_key())
+        return operation_of(self._transport, self._transport.json(call))
+
+    def plan_move(self, to: str) -> MovePlan:
+        """Checks :meth:`move`. Changes nothing."""
+        call = Call("POST", path("moves", "plan"), body={"graph": self.name, "to": to})
+        return build(MovePlan, self._transport.json(call))
+
+    def hibernate(self, *, key: str | None = None) -> Operation:
+        """Keeps the rows in the archive location, until the next request for them."""
+        return operation_of(self._transport, self._post("hibernate", None, key))
+
+    def wake(self) -> GraphInfo:
+        """Wakes a hibernated graph ahead of its next request."""
+        return build(GraphInfo, self._post("wake", None, None))
+
+    def back_up(self, *, key: str | None = None) -> Operation:
+        """Backs the graph up to the archive location, incrementally."""
+        return operation_of(self._transport, self._post("backup", None, key))
 
     def erase(self, type: str, *node_key: str | int, key: str | None = None) -> Operation:
         """Erases a node and its edges from all history and files. The output is a report."""

@@ -281,9 +281,7 @@ class MergePreview:
         return f"MergePreview({self})"
 
     def __str__(self) -> str:
-        conflicts = (
-            count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
-        )
+        conflicts = count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
         return f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}"
 
     def _repr_html_(self) -> str:
@@ -451,6 +449,24 @@ class GraphInfo:
     schema_version: int
     branch: str = "main"
     counts: dict[str, int] = field(default_factory=dict)
+    hibernated: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class MovePlan:
+    """A graph with its subgraphs, the cell that can take them, and their size on disk."""
+
+    graphs: tuple[str, ...]
+    to: str
+    bytes: int
+
+
+@dataclass(frozen=True, slots=True)
+class ArchivedBackup:
+    """A backup in the archive location, with every commit before ``at``."""
+
+    id: str
+    at: datetime
 
 
 @dataclass(frozen=True, slots=True)
@@ -597,3 +613,139 @@ class Target:
     kind: str
     id: str
     name: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class CellMember:
+    """A node of a cell."""
+
+    instance: str
+    url: str
+    zone: str
+    volumes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """One store of a fleet. Only a new one has the ``token`` for its first node."""
+
+    name: str
+    number: int
+    state: Literal["joining", "ready", "cordoned", "removed"]
+    silent: bool
+    tier: str
+    members: tuple[CellMember, ...]
+    graphs: int
+    slots: int
+    stored_bytes: int
+    free_bytes: int
+    memory_bytes: int
+    token: str | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Tier:
+    """A class of cells, with the limits of the graphs in them."""
+
+    name: str
+    slots: int
+    graph_bytes: int | None = None
+    query_bytes: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Placement:
+    """The cell of a graph."""
+
+    graph: str
+    name: str
+    tenant: str
+    cell: str
+    tier: str
+    state: Literal["reserved", "active", "moving", "deleted"]
+    epoch: int
+    route: tuple[str, ...]
+    parent: str | None = None
+    destination: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PlacementCandidate:
+    """A cell that was considered for a new graph. The lowest ``load`` wins."""
+
+    cell: str
+    graphs: int
+    free_bytes: int
+    load: float
+    refusal: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class PlacementExplanation:
+    """Where a new graph would go."""
+
+    candidates: tuple[PlacementCandidate, ...]
+    chosen: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Transfer:
+    """So many graphs would move from one cell to another."""
+
+    source: str
+    destination: str
+    graphs: int
+
+
+@dataclass(frozen=True, slots=True)
+class Tenant:
+    """A namespace of graphs and tokens."""
+
+    name: str
+    graphs: int
+    token: str | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class VolumeSnapshot:
+    """A copy of a volume at one moment."""
+
+    name: str
+    handle: str
+    state: str
+    created_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class ProviderVolume:
+    """A volume with the whole store of a cell."""
+
+    id: str
+    handle: str
+    zone: str
+    gibibytes: int
+    epoch: int
+    snapshots: tuple[VolumeSnapshot, ...]
+    instance: str | None = None
+    cell: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ProviderInstance:
+    """A machine that is ``new``, ``spare``, ``attached`` or ``stopped``."""
+
+    id: str
+    handle: str
+    zone: str
+    state: str
+    volumes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Provider:
+    """What the provider has for a fleet, and what an operator has to repair."""
+
+    name: str
+    instances: tuple[ProviderInstance, ...]
+    volumes: tuple[ProviderVolume, ...]
+    problems: tuple[str, ...]

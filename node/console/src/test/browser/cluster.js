@@ -18,6 +18,17 @@ await step("the fleet shows the range with its replicas", async () => {
     await checkAccessibility("cluster");
 });
 
+await step("the fleet shows its cells, and cordons one", async () => {
+    await api("POST", "/v1/cells", { name: "east" });
+    await page.goto(link("/fleet"));
+    const cells = page.getByRole("region", { name: "Cells" }).getByRole("row");
+    await cells.filter({ hasText: "east" }).getByText("joining").waitFor();
+    await cells.getByRole("button", { name: "Cordon" }).click();
+    await cells.getByRole("button", { name: "Uncordon" }).click();
+    await cells.getByText("ready").waitFor();
+    await checkAccessibility("cells");
+});
+
 await step("another member becomes the leader", async () => {
     await page.goto(link("/fleet"));
     const next = (await api("GET", "/v1/cluster")).members.find((each) => each.role === "voter");
@@ -27,9 +38,15 @@ await step("another member becomes the leader", async () => {
     assert.equal((await leader()).node, next.node);
 });
 
-await step("a graph that has moved appears with its group", async () => {
-    await api("POST", "/v1/ranges/move", { graph: "towns", group: 1 });
-    await page.getByText("Group 1 with graph towns").waitFor();
+await step("a table that has moved appears with its group", async () => {
+    await api("POST", "/v1/tables/CreateTable", {
+        TableName: "orders",
+        BillingMode: "PAY_PER_REQUEST",
+        KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+        AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+    });
+    await api("POST", "/v1/ranges/move", { table: "orders", group: 1 });
+    await page.getByText("Group 1 with table orders").waitFor();
     await page.getByRole("region", { name: "Replicas of group 1" }).getByText("up to date").nth(2).waitFor();
 });
 

@@ -35,6 +35,18 @@ export interface AddSource {
     replace?: boolean;
 }
 
+/** A backup in the archive location. */
+export interface ArchivedBackup {
+    id: string;
+    /** It has every commit before this time */
+    at: string;
+}
+
+/** Backups, newest first. */
+export interface ArchivedBackups {
+    backups: ArchivedBackup[];
+}
+
 /** A backup on the node's machine, and the newest transaction in it. */
 export interface Backup {
     folder: string;
@@ -90,6 +102,43 @@ export interface Capacity {
     graphs: number;
     bytes: number;
     memoryBytes: number;
+}
+
+/** One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat. */
+export interface Cell {
+    name: string;
+    /** 0 for the control cell */
+    number: number;
+    state: "joining" | "ready" | "cordoned" | "removed";
+    /** Whether its heartbeats are missing */
+    silent: boolean;
+    tier: string;
+    members: CellMember[];
+    /** Its taken slots: with deleted and arriving graphs, without subgraphs */
+    graphs: number;
+    slots: number;
+    storedBytes: number;
+    freeBytes: number;
+    /** Of the graphs that are loaded for queries */
+    memoryBytes: number;
+    heartbeatAt?: string;
+    lastOperation?: Operation;
+    /** For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it. */
+    token?: string;
+}
+
+/** A node of a cell. */
+export interface CellMember {
+    instance: string;
+    url: string;
+    zone: string;
+    volumes: string[];
+}
+
+/** All cells by number, and the graphs that are moving between them. */
+export interface Cells {
+    cells: Cell[];
+    moves: Placement[];
 }
 
 /** A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id. */
@@ -201,6 +250,8 @@ export interface Cluster {
     members: Member[];
     /** How long old versions of tables, operations and tokens are kept */
     retentionDays: number;
+    /** Of the data and messages that the members write */
+    format: number;
 }
 
 /** A column's name and its Cypher type; `ANY` when its values have several. */
@@ -367,6 +418,13 @@ export interface CreateBranch {
     from?: string;
 }
 
+/** A request to add a cell. */
+export interface CreateCell {
+    name: string;
+    /** Default: standard */
+    tier?: string;
+}
+
 /** A request to create a graph. */
 export interface CreateGraph {
     name: string;
@@ -374,6 +432,7 @@ export interface CreateGraph {
     schema?: string;
     /** The file name in error messages. Default: the name with `.pg`. */
     file?: string;
+    placement?: Requirements;
 }
 
 /** A request to create a key. */
@@ -397,13 +456,18 @@ export interface CreateTag {
     message?: string;
 }
 
+/** A request to create a tenant. */
+export interface CreateTenant {
+    name: string;
+}
+
 /** A request to create a token. */
 export interface CreateToken {
     /** The actor of commits and operations */
     name: string;
     /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
     right?: "read" | "write" | "administer";
-    /** Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none. */
+    /** Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none. */
     graphs?: string[];
     /** The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none. */
     branches?: string;
@@ -565,6 +629,11 @@ export interface FindRequest {
     after?: Record<string, Json>;
 }
 
+/** What a drain or a rebalance would move. */
+export interface FleetPlan {
+    transfers: Transfer[];
+}
+
 /** A request to fork a graph. */
 export interface Fork {
     /** Of the new graph */
@@ -639,12 +708,19 @@ export interface Graph {
     counts: Record<string, number>;
     freshness?: Freshness;
     lastOperation?: Operation;
+    /** Whether its rows are in the archive location, until the next request for them */
+    hibernated: boolean;
 }
 
-/** A page of graphs. `next` is the position of the next page, empty on the last one. */
+/** A page of graphs. */
 export interface GraphPage {
     graphs: Graph[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** In the order by name: further graphs of this page */
+    offline?: OfflineGraph[];
+    /** In other orders: they did not answer, so their graphs are missing */
+    silentCells?: string[];
 }
 
 /** The graphs with the same plan. Without steps and refusals, they have the schema already. */
@@ -771,7 +847,7 @@ export interface ImportProposal {
 /** A running node. */
 export interface Instance {
     id: string;
-    state: "joining" | "ready" | "cordoned" | "draining" | "retired" | "lost";
+    state: "joining" | "ready" | "retired" | "lost";
     address: string;
     zone: string;
     tier: string;
@@ -782,10 +858,13 @@ export interface Instance {
     lastOperation?: Operation;
 }
 
-/** A page of instances. `next` is the position of the next page, empty on the last one. */
+/** A page of instances. */
 export interface InstancePage {
     instances: Instance[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** Did not answer, so their instances are missing */
+    silentCells?: string[];
 }
 
 /** What a member gives to a new node. */
@@ -882,6 +961,13 @@ export interface MemberChecksum {
     crc: string;
 }
 
+/** The certificate of a member. */
+export interface MemberKey {
+    node: string;
+    /** How often its key was replaced */
+    generation: number;
+}
+
 /** A request to merge a branch into another one. */
 export interface Merge {
     from: string;
@@ -935,11 +1021,28 @@ export interface MergeReview {
     reason?: string;
 }
 
-/** A request to give a graph, a table or a range to a group. It has exactly one of the three. */
+/** A request to move a graph with its subgraphs. */
+export interface MoveGraph {
+    /** A name, or the id of any tenant's graph */
+    graph: string;
+    /** The name of a cell */
+    to: string;
+}
+
+/** What a move would do. */
+export interface MovePlan {
+    /** The graph and its subgraphs */
+    graphs: string[];
+    from: string;
+    to: string;
+    /** On disk, approximately */
+    bytes: number;
+}
+
+/** A request to give a table or a range to a group. It has exactly one of the two. */
 export interface MoveRange {
     /** An existing group, or the next number for a new one */
     group: number;
-    graph?: string;
     table?: string;
     /** Only these items of the table, as in a parallel scan: `0/2` is the first half */
     segment?: string;
@@ -1013,6 +1116,13 @@ export interface NodeType {
     description?: string;
 }
 
+/** A graph whose cell did not answer for it. */
+export interface OfflineGraph {
+    id: string;
+    name: string;
+    cell: string;
+}
+
 /** A request to open a review. */
 export interface OpenReview {
     /** The branch to merge */
@@ -1063,10 +1173,13 @@ export interface OperationError {
     fix: string;
 }
 
-/** A page of operations. `next` is the position of the next page, empty on the last one. */
+/** A page of operations. */
 export interface OperationPage {
     operations: Operation[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** Did not answer, so their operations are missing */
+    silentCells?: string[];
 }
 
 /** The part of a property that matches best, or the beginning of an embedded text. */
@@ -1102,19 +1215,47 @@ export interface PinnedRelease {
     reason?: string;
 }
 
-/** The volume and the instance of a graph's projection. */
+/** The cell of a graph. */
 export interface Placement {
     graph: string;
     name: string;
+    /** Who created it */
     owner: string;
     tenant: string;
-    volume: string;
-    instance?: string;
+    cell: string;
+    tier: string;
     parent?: string;
-    subgraph: boolean;
-    state: "reserved" | "creating" | "active" | "moving" | "deleting" | "deleted";
+    state: "reserved" | "active" | "moving" | "deleted";
+    /** The cell to which it is moving */
+    destination?: string;
+    /** Grows with each attempt to move it */
     epoch: number;
-    route?: string;
+    /** The URLs of the cell's nodes. Every other node forwards to them. */
+    route: string[];
+}
+
+/** A cell that was considered. */
+export interface PlacementCandidate {
+    cell: string;
+    graphs: number;
+    freeBytes: number;
+    /** Its graphs with the new one, divided by its slots and by the free part of its disk. The lowest wins. */
+    load: number;
+    /** Absent if it can take the graph */
+    refusal?: string;
+}
+
+/** Where a new graph would go. */
+export interface PlacementExplanation {
+    /** Absent if no cell can take it */
+    chosen?: string;
+    candidates: PlacementCandidate[];
+}
+
+/** A page of placements. `next` is the position of the next page, empty on the last one. */
+export interface PlacementPage {
+    placements: Placement[];
+    next?: string;
 }
 
 /** A step of the last plan; steps of subqueries are indented. */
@@ -1227,6 +1368,55 @@ export interface ProposedTableReference {
     matches: number;
 }
 
+/** The machines and volumes that the provider has for this fleet. */
+export interface Provider {
+    /** Its setting; `none` without a provider */
+    name: string;
+    instances: ProviderInstance[];
+    volumes: ProviderVolume[];
+    /** What an operator has to repair */
+    problems: string[];
+}
+
+/** An instance of the provider. */
+export interface ProviderInstance {
+    id: string;
+    /** The provider's name for it */
+    handle: string;
+    zone: string;
+    /** `new` waits for an empty volume, and `spare` for that of another instance */
+    state: "new" | "spare" | "attached" | "stopped";
+    volumes: string[];
+    lastOperation?: Operation;
+}
+
+/** A request to change an instance or a volume. */
+export interface ProviderTask {
+    kind: "replace-instance" | "create-volume" | "grow-volume" | "snapshot-volume" | "delete-snapshot";
+    /** An instance for the first two kinds, and otherwise a volume */
+    target: string;
+    /** For a replacement; any in the zone by default */
+    spare?: string;
+    /** The size of a new or grown volume */
+    gibibytes?: number;
+    /** Its name */
+    snapshot?: string;
+}
+
+/** A volume of the provider, with the whole store of a cell. */
+export interface ProviderVolume {
+    id: string;
+    handle: string;
+    zone: string;
+    gibibytes: number;
+    /** Grows with each attachment */
+    epoch: number;
+    instance?: string;
+    cell?: string;
+    snapshots: VolumeSnapshot[];
+    lastOperation?: Operation;
+}
+
 /** A request to run an action regularly, with either an interval or a cron expression. */
 export interface PutSchedule {
     action: string;
@@ -1238,10 +1428,18 @@ export interface PutSchedule {
     zone?: string;
 }
 
+/** All limits of a tier. */
+export interface PutTier {
+    /** Default: 100,000 */
+    slots?: number;
+    graphBytes?: number;
+    queryBytes?: number;
+}
+
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "graph.stale" | "review.opened" | "review.returned" | "review.merged" | "review.closed" | "branch.committed")[];
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "graph.stale" | "review.opened" | "review.returned" | "review.merged" | "review.closed" | "branch.committed")[];
     /** Default: all graphs; `branch.committed` needs one */
     graph?: string;
     /** For `branch.committed`; default: `main` */
@@ -1362,6 +1560,12 @@ export interface Ranges {
     groups: Group[];
 }
 
+/** A request to compare registry, cells and volumes. */
+export interface Reconcile {
+    /** Whether to make the proposed repairs, which change only the registry */
+    apply?: boolean;
+}
+
 /** The commit that readers of a branch see. */
 export interface Release {
     graph: string;
@@ -1395,6 +1599,17 @@ export interface Replica {
     clockOffsetMillis?: number;
 }
 
+/** Where a new graph may be placed. All that are given must hold. */
+export interface Requirements {
+    /** Default: standard, unless a cell or a parent decides */
+    tier?: string;
+    /** Of a member of the cell */
+    zone?: string;
+    cell?: string;
+    /** A graph. The new one stays in its cell, and moves with it. */
+    parent?: string;
+}
+
 /** The resolution of one conflict. */
 export interface Resolution {
     entity: string;
@@ -1415,6 +1630,16 @@ export interface Restore {
     message?: string;
     /** Whether to write nothing and list the first 1,000 changes */
     preview?: boolean;
+}
+
+/** A request to create a graph from a backup. */
+export interface RestoreBackup {
+    /** The name at the time of the backup */
+    graph: string;
+    /** Its id. Default: the newest. */
+    backup?: string;
+    /** Of the new graph */
+    name: string;
 }
 
 /** The new retention of a graph. */
@@ -1525,6 +1750,8 @@ export interface RevokedKey {
 export interface RevokedToken {
     id: string;
     name: string;
+    /** Nodes that did not confirm the revocation. They refuse the token after `registry-grace` at the latest. */
+    unconfirmed?: string[];
 }
 
 /** One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`. */
@@ -1982,6 +2209,36 @@ export interface Task {
     maxWaitMs?: number;
 }
 
+/** A namespace of graphs and tokens. */
+export interface Tenant {
+    name: string;
+    graphs: number;
+    /** The secret of a new administrator. Only the first response to the request contains it. */
+    token?: string;
+}
+
+/** A page of tenants. `next` is the position of the next page, empty on the last one. */
+export interface TenantPage {
+    tenants: Tenant[];
+    next?: string;
+}
+
+/** A class of cells, with the limits of the graphs in them. */
+export interface Tier {
+    name: string;
+    /** Graphs in one cell */
+    slots: number;
+    /** Of one graph on disk, with its history; absent for no limit */
+    graphBytes?: number;
+    /** The working memory of one token on one node; absent for the limit of the node */
+    queryBytes?: number;
+}
+
+/** All tiers, by name. */
+export interface Tiers {
+    tiers: Tier[];
+}
+
 /** An access token. */
 export interface Token {
     id: string;
@@ -2005,6 +2262,13 @@ export interface Token {
 export interface TokenPage {
     tokens: Token[];
     next?: string;
+}
+
+/** So many graphs would move from one cell to another. */
+export interface Transfer {
+    source: string;
+    destination: string;
+    graphs: number;
 }
 
 /** A request to undelete a graph. */
@@ -2058,10 +2322,21 @@ export interface Volume {
     lastOperation?: Operation;
 }
 
-/** A page of volumes. `next` is the position of the next page, empty on the last one. */
+/** A page of volumes. */
 export interface VolumePage {
     volumes: Volume[];
+    /** The position of the next page, empty on the last one */
     next?: string;
+    /** Did not answer, so their volumes are missing */
+    silentCells?: string[];
+}
+
+/** A copy of a volume at one moment. It can be used when its state is `completed`. */
+export interface VolumeSnapshot {
+    name: string;
+    handle: string;
+    state: string;
+    createdAt: string;
 }
 
 /** A receiver of events. */

@@ -81,7 +81,15 @@ export class ImportRun {
     private isBegun = false;
     private isSent = false;
 
-    constructor(readonly files: File[]) {}
+    private readonly query: string;
+
+    /** The files of an import into an existing graph must go to its cell. */
+    constructor(
+        readonly files: File[],
+        graph: string | undefined,
+    ) {
+        this.query = graph ? `?graph=${encodeURIComponent(graph)}` : "";
+    }
 
     private async sendFiles(onProgress: OnProgress, signal: AbortSignal): Promise<void> {
         this.isBegun = true;
@@ -91,7 +99,7 @@ export class ImportRun {
             const text = `Sending ${file.name}`;
             onProgress({ text, done: before, total });
             await upload(
-                `${this.path}/files/${encodeURIComponent(file.name)}`,
+                `${this.path}/files/${encodeURIComponent(file.name)}${this.query}`,
                 file,
                 (bytes) => onProgress({ text, done: before + bytes, total }),
                 signal,
@@ -120,7 +128,7 @@ export class ImportRun {
         return this.withFiles(
             async () => {
                 onProgress({ text: "Reading the rows", done: 0, total: 0 });
-                const response = await send("POST", `${this.path}/proposal`, {
+                const response = await send("POST", `${this.path}/proposal${this.query}`, {
                     body: choices,
                     accept: "text/event-stream",
                     signal,
@@ -146,7 +154,11 @@ export class ImportRun {
         const body = { ...target, message: `Import ${names}`.slice(0, 200) };
         const load = async () => {
             onProgress({ text: "Loading the rows", done: 0, total: rows });
-            const response = await send("POST", `${this.path}/load`, { body, accept: "text/event-stream", signal });
+            const response = await send("POST", `${this.path}/load${this.query}`, {
+                body,
+                accept: "text/event-stream",
+                signal,
+            });
             return result<LoadedImport>(response, ({ done }) =>
                 onProgress({ text: "Loading the rows", done: Math.min(done, rows), total: rows }),
             );
@@ -167,7 +179,7 @@ export class ImportRun {
         if (this.isBegun) {
             this.isBegun = false;
             this.isSent = false;
-            await request("DELETE", this.path);
+            await request("DELETE", this.path + this.query);
         }
     }
 }

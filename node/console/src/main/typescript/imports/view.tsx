@@ -101,13 +101,13 @@ function useImport(files: File[], graph: string | undefined) {
         if (files.length === 0) {
             return undefined;
         }
-        const created = new ImportRun(files);
+        const created = new ImportRun(files, graph);
         run.current = created;
         return () => {
             control.current.abort();
             void created.end().catch(() => undefined);
         };
-    }, [files]);
+    }, [files, graph]);
     useEffect(() => {
         if (files.length > 0) {
             void act(async (importRun, signal) => setProposal(await importRun.propose(choices, setProgress, signal)));

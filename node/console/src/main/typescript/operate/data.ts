@@ -1,7 +1,7 @@
 /** What the node and its cluster do and have. */
 import { useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Graph, Json, Operation } from "../base/api";
+import type { GraphPage, Json, Operation } from "../base/api";
 import { after, client, get } from "../base/data";
 import { refreshMs } from "../base/live";
 import { request, requestOnce } from "../base/request";
@@ -26,7 +26,7 @@ export const usePages = <T extends Page>(key: string[], path: string) =>
 export type GraphOrder = "attention" | "behind" | "size" | "name";
 
 export const useSortedGraphs = (sort: GraphOrder, filter: string) =>
-    usePages<Page & { graphs: Graph[] }>(
+    usePages<GraphPage>(
         ["graphs", sort, filter],
         `/v1/graphs?sort=${sort}${filter && `&match=${encodeURIComponent(`*${filter}*`)}`}`,
     );

@@ -10,7 +10,9 @@ import { Problem } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { last } from "./automation";
+import { CellsView } from "./cells";
 import { type Page as Next, bytes, useAction, usePages } from "./data";
+import { ProviderView } from "./provider";
 import { DataTable, More } from "./table";
 
 /** A member that does not answer for so long gets a warning. */
@@ -20,8 +22,7 @@ const SILENT_MS = 5000;
 const REFRESH_MS = 2000;
 
 const tone = (state: string): Tone =>
-    (({ ready: "good", attached: "good", lost: "bad", failed: "bad", draining: "warn", cordoned: "warn" })[state] as
-        Tone | undefined) ?? "plain";
+    (({ ready: "good", attached: "good", lost: "bad", failed: "bad" })[state] as Tone | undefined) ?? "plain";
 
 function Transfer({ member, leader, onClose }: { member: Member; leader: Member | undefined; onClose: () => void }) {
     const { busy, error, run } = useAction();
@@ -189,6 +190,7 @@ export function FleetView() {
     const volumes = usePages<Next & { volumes: Volume[] }>(["volumes"], "/v1/volumes");
     return (
         <Page title="Fleet">
+            <CellsView />
             <h2>Cluster</h2>
             <Members />
             <h2>Instances</h2>
@@ -246,6 +248,7 @@ export function FleetView() {
                 )}
             </Loaded>
             <More of={volumes}>More volumes</More>
+            <ProviderView />
         </Page>
     );
 }

@@ -73,6 +73,7 @@ function GraphRow({ graph }: { graph: Graph }) {
                 {types.map(([type, each]) => `${count(each)} ${type}`).join(", ") || "empty"}
             </span>
             <span className="states">
+                {graph.hibernated && <Chip>hibernated</Chip>}
                 {graph.freshness?.state === "behind" && (
                     <Chip tone="warn">readers behind by {count(graph.freshness.commits)}</Chip>
                 )}
@@ -129,7 +130,11 @@ export function GraphsView() {
     const [sort, setSort] = useState<GraphOrder>("attention");
     const [filter, setFilter] = useState("");
     const graphs = useSortedGraphs(sort, filter.trim());
-    const isEmpty = filter === "" && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
+    const silent = new Set(
+        graphs.data?.pages.flatMap((page) => page.silentCells ?? page.offline?.map((each) => each.cell) ?? []),
+    );
+    const isEmpty =
+        filter === "" && silent.size === 0 && !graphs.isPlaceholderData && graphs.data?.pages[0]?.graphs.length === 0;
     return (
         <Page
             title="Graphs"
@@ -155,6 +160,9 @@ export function GraphsView() {
                 )
             }
         >
+            {silent.size > 0 && (
+                <p role="status">Graphs are missing here: no answer from the cells {[...silent].join(", ")}.</p>
+            )}
             <Loaded of={graphs}>
                 {({ pages }) =>
                     isEmpty ? (

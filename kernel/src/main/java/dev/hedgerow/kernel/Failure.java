@@ -40,6 +40,8 @@ public enum Failure {
     NO_CAPACITY(Kind.UNAVAILABLE, "No volume has free capacity"),
     DEADLINE_EXCEEDED(Kind.UNAVAILABLE, "The deadline has passed"),
     BEHIND(Kind.UNAVAILABLE, "Readers do not see the requested commit yet"),
+    /** Nothing was written. The context has {@code cell} if the destination is known. */
+    MOVED(Kind.UNAVAILABLE, "The graph is moving, or has moved to another cell"),
     UNAVAILABLE(Kind.UNAVAILABLE, "The service cannot answer now"),
     OUTCOME_UNKNOWN(Kind.UNAVAILABLE, "The outcome of the write is unknown"),
     CANCELLED(Kind.FAILED, "It was cancelled"),

@@ -29,13 +29,22 @@ public final class Ids {
      * Operations are listed by id, so those of one generator increase also within a millisecond:
      * three characters after the time are a counter (RFC 9562, section 6.2, method 1).
      */
-    public OperationId operation() {
+    public OperationId operation(int cell) {
         long now = environment.clock().millis() << SEQUENCE_BITS;
         long stamp =
                 lastOperation.updateAndGet(
                         last -> now > last || last - now > STEP_BACK_MAX ? now : last + 1);
         return new OperationId(
-                OperationId.PREFIX + Base32.encode(stamp) + body().substring(Base32.LONG_CHARS));
+                OperationId.PREFIX
+                        + Base32.encode(stamp)
+                        + body().substring(Base32.LONG_CHARS + OperationId.CELL_CHARS)
+                        + Base32.encode(cell)
+                                .substring(Base32.LONG_CHARS - OperationId.CELL_CHARS));
+    }
+
+    /** For the control cell. */
+    public OperationId operation() {
+        return operation(0);
     }
 
     public InstanceId instance() {

@@ -3,10 +3,14 @@ package dev.hedgerow.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hedgerow.cli.admin.BackupCommands;
+import dev.hedgerow.cli.admin.CellCommands;
 import dev.hedgerow.cli.admin.ClusterCommands;
+import dev.hedgerow.cli.admin.FleetCommands;
 import dev.hedgerow.cli.admin.InstanceCommands;
 import dev.hedgerow.cli.admin.LauncherCommands;
 import dev.hedgerow.cli.admin.PlacementCommands;
+import dev.hedgerow.cli.admin.TenantCommands;
+import dev.hedgerow.cli.admin.TierCommands;
 import dev.hedgerow.cli.admin.VolumeCommands;
 import dev.hedgerow.cli.agent.McpCommand;
 import dev.hedgerow.cli.analytics.AnalyzeCommand;
@@ -98,6 +102,7 @@ final class CommandTree {
             case "analyze" -> new AnalyzeCommand(session);
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
+            case "cell" -> new CellCommands(session);
             case "check" -> new CheckCommands(session);
             case "cluster" -> new ClusterCommands(session);
             case "completion" -> new CompletionCommands(session, root);
@@ -107,6 +112,7 @@ final class CommandTree {
             case "diff", "load", "log", "mutate", "node", "update" -> new RowCommands(session);
             case "doctor" -> new DoctorCommands(session);
             case "find", "queries", "query", "shell" -> new QueryCommands(session);
+            case "fleet" -> new FleetCommands(session);
             case "freshness", "warm" -> new FreshnessCommands(session);
             case "gq" -> new GqCommands(session);
             case "graph" -> new GraphCommands(session);
@@ -129,6 +135,8 @@ final class CommandTree {
             case "stored" -> new StoredCommands(session);
             case "table" -> new TableCommands(session);
             case "tag" -> new TagCommands(session);
+            case "tenant" -> new TenantCommands(session);
+            case "tier" -> new TierCommands(session);
             case "token" -> new TokenCommands(session);
             case "use" -> new UseCommands(session);
             case "volume" -> new VolumeCommands(session);

@@ -105,11 +105,29 @@ public record Address(List<URI> urls, Optional<String> token, TrustedCertificate
                             running.stream()
                                     .filter(node -> urls.contains(URI.create(node.url())))
                                     .findFirst()
-                                    .flatMap(node -> tokenIn(Path.of(node.data())))),
+                                    .flatMap(node -> tokenOf(node, running))),
                     trust);
         }
-        Address local = local(running, addressOptions.data(), token);
+        Address local = local(withTokens(running), addressOptions.data(), token);
         return new Address(local.urls(), local.token(), trust);
+    }
+
+    /**
+     * Leaves out the further cells of a fleet, which have no token of their own, unless only they
+     * run here.
+     */
+    private static List<RunningNode> withTokens(List<RunningNode> running) {
+        List<RunningNode> found =
+                running.stream().filter(node -> tokenIn(Path.of(node.data())).isPresent()).toList();
+        return found.isEmpty() ? running : found;
+    }
+
+    private static Optional<String> tokenOf(RunningNode node, List<RunningNode> running) {
+        List<RunningNode> control = withTokens(running);
+        return tokenIn(Path.of(node.data()))
+                .or(() ->
+                        tokenIn(Path.of(control.getFirst().data()))
+                                .filter(_ -> control.size() == 1 || isCluster(control)));
     }
 
     private static Address local(

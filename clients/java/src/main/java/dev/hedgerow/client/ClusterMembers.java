@@ -68,4 +68,21 @@ public final class ClusterMembers {
         return transport.post(
                 "/v1/cluster/retention", new Cluster.ChangeRetention(days), null, Cluster.class);
     }
+
+    /**
+     * Activates the newest format, once all members support it. Older releases cannot start
+     * afterwards.
+     */
+    public Cluster upgrade() {
+        return transport.post("/v1/cluster/upgrade", null, null, Cluster.class);
+    }
+
+    /** Gives a running member a new key and certificate. */
+    public Cluster.MemberKey rotateKey(String node) {
+        return transport.post(
+                "/v1/cluster/members/%s/rotate".formatted(Paths.segment(node)),
+                null,
+                null,
+                Cluster.MemberKey.class);
+    }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
+import dev.hedgerow.kernel.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class Graphs {
     public Graph create(String name) {
         return transport.post(
                 "/v1/graphs",
-                new Graph.CreateGraph(name, Optional.empty(), Optional.empty()),
+                new Graph.CreateGraph(name, Optional.empty(), Optional.empty(), Optional.empty()),
                 null,
                 Graph.class);
     }
@@ -40,8 +41,15 @@ public final class Graphs {
      * @param key the idempotency key; generated when null
      */
     public Graph create(String name, String schema, String file, @Nullable String key) {
-        var body = new Graph.CreateGraph(name, Optional.of(schema), Optional.of(file));
+        var body =
+                new Graph.CreateGraph(
+                        name, Optional.of(schema), Optional.of(file), Optional.empty());
         return transport.post("/v1/graphs", body, key, Graph.class);
+    }
+
+    /** Creates a graph, possibly in a certain tier, zone or cell. */
+    public Graph create(Graph.CreateGraph request) {
+        return transport.post("/v1/graphs", request, null, Graph.class);
     }
 
     public Graph.Page list(Optional<Integer> limit, Optional<String> after) {
@@ -69,14 +77,39 @@ public final class Graphs {
      * @param match a pattern, in which {@code *} stands for any characters
      */
     public List<Graph> all(Optional<String> match) {
+        Graph.Page whole = whole(match);
+        if (whole.offline().isPresent()) {
+            throw ClientException.local(
+                    Failure.UNAVAILABLE,
+                    "The list would lack graphs of the cells %s; try again"
+                            .formatted(
+                                    whole.offline().get().stream()
+                                            .map(Graph.Offline::cell)
+                                            .distinct()
+                                            .toList()));
+        }
+        return whole.graphs();
+    }
+
+    /**
+     * {@link #all(Optional)} as one page, which names the graphs of silent cells instead of
+     * failing.
+     */
+    public Graph.Page whole(Optional<String> match) {
         var graphs = new ArrayList<Graph>();
+        var offline = new ArrayList<Graph.Offline>();
         Optional<String> after = Optional.empty();
         do {
             Graph.Page page = list(match, Optional.of(PAGE), after);
             graphs.addAll(page.graphs());
+            page.offline().ifPresent(offline::addAll);
             after = page.next();
         } while (after.isPresent());
-        return graphs;
+        return new Graph.Page(
+                graphs,
+                after,
+                offline.isEmpty() ? Optional.empty() : Optional.of(offline),
+                Optional.empty());
     }
 
     public Graph show(String name) {
@@ -182,5 +215,51 @@ public final class Graphs {
     public Graph rename(String name, String next) {
         var body = new Graph.RenameGraph(next);
         return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
+    }
+
+    /** Starts to move a graph with its history and its subgraphs to another cell. */
+    public Operation move(String name, String cell) {
+        return transport.post("/v1/moves", new Graph.Move(name, cell), null, Operation.class);
+    }
+
+    /** What {@link #move} would do. Changes nothing. */
+    public Graph.MovePlan previewMove(String name, String cell) {
+        return transport.post(
+                "/v1/moves/plan", new Graph.Move(name, cell), null, Graph.MovePlan.class);
+    }
+
+    /**
+     * Starts to move the rows of a graph to the archive location, until the next request for them.
+     */
+    public Operation hibernate(String name) {
+        return transport.post(
+                Paths.graph(name, "/hibernate").toString(), null, null, Operation.class);
+    }
+
+    /** Wakes a hibernated graph ahead of its next request. */
+    public Graph wake(String name) {
+        return transport.post(Paths.graph(name, "/wake").toString(), null, null, Graph.class);
+    }
+
+    /** Starts an incremental backup of a graph in the archive location. */
+    public Operation backUp(String name) {
+        return transport.post(Paths.graph(name, "/backup").toString(), null, null, Operation.class);
+    }
+
+    /** The backups of the graphs that have had a name, or else those of the node's cell. */
+    public Graph.ArchivedBackups backups(Optional<String> name) {
+        return transport.get(
+                Paths.of("/v1/backups").with("graph", name).toString(),
+                Graph.ArchivedBackups.class);
+    }
+
+    /** Creates a graph from a backup. */
+    public Graph restoreBackup(Graph.RestoreBackup request) {
+        return transport.post("/v1/restores", request, null, Graph.class);
+    }
+
+    /** Starts an incremental backup of the node's cell in the archive location. */
+    public Operation backUpCell() {
+        return transport.post("/v1/backups", null, null, Operation.class);
     }
 }

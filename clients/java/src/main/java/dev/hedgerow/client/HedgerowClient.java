@@ -98,4 +98,9 @@ public final class HedgerowClient {
     public Node node() {
         return new Node(transport);
     }
+
+    /** The instances and volumes of the provider. */
+    public Machines machines() {
+        return new Machines(transport);
+    }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Lists, watches and cancels operations. */
@@ -40,6 +41,7 @@ public final class Operations {
             Optional<Integer> limit,
             Optional<String> after) {
         var found = new ArrayList<Operation>();
+        var silent = new TreeSet<String>();
         Optional<String> next = after;
         int requested = limit.orElse(PAGE);
         do {
@@ -51,9 +53,11 @@ public final class Operations {
                             .with("after", next);
             Operation.Page page = transport.get(path.toString(), Operation.Page.class);
             found.addAll(page.operations());
+            page.silentCells().ifPresent(silent::addAll);
             next = page.next();
         } while (next.isPresent() && found.size() < requested);
-        return new Operation.Page(found, next);
+        return new Operation.Page(
+                found, next, Optional.of(List.copyOf(silent)).filter(cells -> !cells.isEmpty()));
     }
 
     /** Queues all tasks or none, and returns their operations in the same order. */

@@ -133,4 +133,15 @@ public final class AllowedLocations {
         }
         return all;
     }
+
+    /** Whether both allow any location. */
+    public boolean overlaps(AllowedLocations other) {
+        return covers(other) || other.covers(this);
+    }
+
+    private boolean covers(AllowedLocations other) {
+        return other.folders.stream().anyMatch(each -> real(each).isPresent())
+                || other.buckets.stream()
+                        .anyMatch(each -> buckets.stream().anyMatch(own -> own.contains(each)));
+    }
 }

@@ -109,4 +109,13 @@ record BucketLocation(String bucket, String prefix, S3Service s3) implements Loc
     public String toString() {
         return ("s3://" + bucket + "/" + prefix).replaceFirst("/$", "");
     }
+
+    @Override
+    public void delete(String name) {
+        String key = prefix + AllowedLocations.relative(name);
+        var _ =
+                call(
+                        "delete %s/%s".formatted(this, name),
+                        client -> client.deleteObject(request -> request.bucket(bucket).key(key)));
+    }
 }

@@ -1,7 +1,11 @@
 package dev.hedgerow.egress;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The destinations that the operator of this node allows, and the cipher of their credentials. */
 public record Egress(
@@ -9,7 +13,8 @@ public record Egress(
         AllowedHosts webhookHosts,
         AllowedLocations sourceLocations,
         AllowedLocations exportLocations,
-        Databases databases) {
+        Databases databases,
+        Archive archive) {
     /**
      * What sources may use to read a database.
      *
@@ -17,4 +22,28 @@ public record Egress(
      * @param parameters of JDBC URLs: {@code name} allows one, and {@code name=value} sets it
      */
     public record Databases(AllowedHosts hosts, List<Path> drivers, List<String> parameters) {}
+
+    /**
+     * Where the node keeps hibernated graphs and backups, and when it writes them.
+     *
+     * @param allowed only the address
+     * @param kept how long a backup stays, unless it is the last
+     */
+    public record Archive(
+            Optional<String> address,
+            AllowedLocations allowed,
+            Optional<Duration> hibernateAfter,
+            Optional<Duration> backupInterval,
+            Duration kept) {
+        /** A directory below the address; fails with WRONG_STATE if there is none. */
+        public Location open(String directory) {
+            return allowed.open(
+                    address.orElseThrow(() ->
+                            HedgerowException.of(
+                                    Failure.WRONG_STATE,
+                                    "This node has no place for hibernated graphs and backups. Its operator can name one with the setting archive-location"))
+                            + "/"
+                            + AllowedLocations.relative(directory));
+        }
+    }
 }

@@ -105,4 +105,13 @@ record FolderLocation(Path folder, AllowedLocations allowed) implements Location
     public String toString() {
         return folder.toString();
     }
+
+    @Override
+    public void delete(String name) {
+        try {
+            Files.deleteIfExists(resolve(name));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot delete %s/%s".formatted(this, name));
+        }
+    }
 }

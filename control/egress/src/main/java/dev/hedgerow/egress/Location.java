@@ -29,4 +29,7 @@ public interface Location {
 
     /** Creates or replaces a file, atomically and durably. */
     void write(String name, byte[] content);
+
+    /** Deletes a file, if it exists. */
+    void delete(String name);
 }

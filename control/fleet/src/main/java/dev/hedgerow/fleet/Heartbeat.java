@@ -9,20 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * Heartbeat of a node. Every {@link Fleet#BEAT} it renews the instance, reports the free disk space
- * of its volumes and marks instances without a heartbeat as lost. It reports those that stay lost.
- * It retries failures with the next beat. Only a newer incarnation of the instance ends it.
+ * of its volumes and marks instances without a heartbeat as lost. It retries failures with the next
+ * beat. Only a newer incarnation of the instance ends it.
  */
 public final class Heartbeat implements AutoCloseable {
     private final Fleet fleet;
     private final Clock clock;
     private final Instance node;
     private final Supplier<List<InstanceId>> heard;
-    private final Consumer<Instance> replace;
+
     private final Runnable deposed;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
@@ -34,13 +33,12 @@ public final class Heartbeat implements AutoCloseable {
             Environment environment,
             Instance node,
             Supplier<List<InstanceId>> heard,
-            Consumer<Instance> replace,
             Runnable deposed) {
         this.fleet = fleet;
         this.clock = environment.clock();
         this.node = node;
         this.heard = heard;
-        this.replace = replace;
+
         this.deposed = deposed;
         // a dedicated thread: measuring a disk may block in native code
         environment.threads().startDedicated("presence-" + node.id(), this::beats);
@@ -72,7 +70,7 @@ public final class Heartbeat implements AutoCloseable {
             fleet.renew(node, heard.get());
             fleet.reportSpaces();
             fleet.markUnresponsive(Fleet.SILENCE);
-            fleet.lostWithGraphs(Fleet.MOVED_AFTER).forEach(replace);
+
         } catch (HedgerowException e) {
             failure = Optional.of(e);
         }

@@ -4,12 +4,10 @@ import static dev.hedgerow.fleet.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.fleet.decide.Explanation;
 import dev.hedgerow.fleet.decide.FleetFailpoints;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.DurableFiles;
-import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
@@ -44,14 +42,11 @@ class AttachTest {
 
     private Fleet dying(FleetFailpoints.Attach at) {
         return testFleet.fleet(
-                new FleetFailpoints(
-                        Failpoints.none(),
-                        step -> {
-                            if (step == at) {
-                                throw new TestFleet.Killed(step);
-                            }
-                        },
-                        Failpoints.none()));
+                new FleetFailpoints(step -> {
+                    if (step == at) {
+                        throw new TestFleet.Killed(step);
+                    }
+                }));
     }
 
     @Test
@@ -94,19 +89,19 @@ class AttachTest {
     }
 
     @Test
-    void restartedInstanceKeepsItsVolumesAndItsGraphs() {
+    void restartedInstanceKeepsItsVolumes() {
         VolumeId volume = testFleet.attached(TestFleet.SMALL, node);
-        AllocateRequest request = testFleet.request(TestFleet.SMALL);
-        Placement before = testFleet.fleet.allocate(request);
+
+        Volume before = testFleet.fleet.volume(volume);
 
         testFleet.crash(1);
         refused(Failure.STALE_EPOCH, () -> testFleet.fleet.folder(before));
         Instance again = testFleet.join(node.id());
         testFleet.fleet.attach(volume, again);
 
-        Placement after = testFleet.fleet.locate(request.graph());
+        Volume after = testFleet.fleet.volume(volume);
         assertThat(again.epoch()).isEqualTo(node.epoch() + 1);
-        assertThat(after.route().epoch()).isEqualTo(before.route().epoch() + 1);
+        assertThat(after.epoch()).isEqualTo(before.epoch() + 1);
         assertThat(testFleet.fleet.folder(after)).isNotNull();
         refused(Failure.STALE_EPOCH, () -> testFleet.fleet.folder(before));
         refused(Failure.STALE_EPOCH, () -> testFleet.fleet.attach(volume, node));
@@ -118,14 +113,11 @@ class AttachTest {
         VolumeId volume = testFleet.register(TestFleet.SMALL);
         Fleet slow =
                 testFleet.fleet(
-                        new FleetFailpoints(
-                                Failpoints.none(),
-                                step -> {
-                                    if (step == FleetFailpoints.Attach.EPOCH_RAISED) {
-                                        testFleet.fleet.attach(volume, node);
-                                    }
-                                },
-                                Failpoints.none()));
+                        new FleetFailpoints(step -> {
+                            if (step == FleetFailpoints.Attach.EPOCH_RAISED) {
+                                testFleet.fleet.attach(volume, node);
+                            }
+                        }));
 
         refused(Failure.STALE_EPOCH, () -> slow.attach(volume, node));
 
@@ -149,12 +141,8 @@ class AttachTest {
     @Test
     void F8_volumeWithoutItsDiskIsNotMadeAnew(@TempDir Path elsewhere) {
         VolumeId volume = testFleet.register(TestFleet.SMALL);
-        var moved =
-                new Fleet(
-                        testFleet.store,
-                        testFleet.environment,
-                        List.of(TestFleet.SMALL),
-                        new LocalVolumes(elsewhere));
+        var moved = new Fleet(testFleet.store, testFleet.environment, new LocalVolumes(elsewhere));
+
         moved.registerVolume(volume, TestFleet.in(TestFleet.SMALL));
 
         String sentence = refused(Failure.VOLUME_NOT_FOUND, () -> moved.attach(volume, node));
@@ -197,14 +185,6 @@ class AttachTest {
                 .isInstanceOf(InstanceVolumes.Expansion.class);
         assertThat(refused(Failure.WRONG_STATE, () -> testFleet.fleet.volumesOf(node.id()).only()))
                 .contains("expanded");
-        assertThat(
-                        testFleet
-                                .fleet
-                                .explain(testFleet.request(TestFleet.SMALL))
-                                .candidates()
-                                .getFirst()
-                                .verdict())
-                .isInstanceOf(Explanation.Verdict.Rejected.class);
 
         VolumeId second = testFleet.attached(TestFleet.SMALL, node);
         assertThat(testFleet.fleet.volumesOf(node.id()))

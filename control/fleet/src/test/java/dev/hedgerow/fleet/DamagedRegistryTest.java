@@ -1,17 +1,13 @@
 package dev.hedgerow.fleet;
 
 import static dev.hedgerow.fleet.Refusals.refused;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.fleet.registry.Keys;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Tuple;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -45,44 +41,10 @@ final class DamagedRegistryTest {
 
     @Test
     void F11_registryThatCannotBeReadIsAnError() {
-        AllocateRequest request = testFleet.request(TestFleet.SMALL);
-        testFleet.fleet.allocate(request);
-        var broken =
-                new Fleet(
-                        failing(testFleet.store),
-                        testFleet.environment,
-                        List.of(TestFleet.SMALL),
-                        testFleet.volumes);
+        var broken = new Fleet(failing(testFleet.store), testFleet.environment, testFleet.volumes);
 
-        refused(Failure.UNAVAILABLE, () -> broken.locate(request.graph()));
-        refused(Failure.UNAVAILABLE, () -> broken.locate(testFleet.ids.graph()));
-        refused(Failure.UNAVAILABLE, () -> broken.graphsOn(volume, Page.Request.FIRST));
+        refused(Failure.UNAVAILABLE, () -> broken.volume(volume));
         refused(Failure.UNAVAILABLE, () -> broken.volumesOf(node.id()));
-        refused(Failure.UNAVAILABLE, () -> broken.allocate(testFleet.request(TestFleet.SMALL)));
-        refused(Failure.UNAVAILABLE, () -> broken.explain(testFleet.request(TestFleet.SMALL)));
-    }
-
-    @Test
-    void F11_damagedRegistryIsAnError() {
-        AllocateRequest request = testFleet.request(TestFleet.SMALL);
-        testFleet.fleet.allocate(request);
-        AllocateRequest other = testFleet.request(TestFleet.SMALL);
-        var before = testFleet.store.transact(tx -> tx.get(Keys.placement(request.graph()))).get();
-        testFleet.store.transact(tx -> {
-            tx.put(Keys.placement(request.graph()), new byte[] {1, 2, 3});
-            tx.put(Keys.placement(other.graph()), Tuple.record(List.of("active")));
-            return true;
-        });
-
-        assertThat(refused(Failure.CORRUPT, () -> testFleet.fleet.locate(request.graph())))
-                .contains(request.graph().value());
-        refused(Failure.CORRUPT, () -> testFleet.fleet.locate(other.graph()));
-        refused(Failure.CORRUPT, () -> testFleet.fleet.allocate(request));
-        testFleet.store.transact(tx -> {
-            tx.delete(Keys.placement(other.graph()));
-            tx.put(Keys.placement(request.graph()), before.value());
-            return true;
-        });
     }
 
     /** A store whose transactions cannot read. */

@@ -8,24 +8,19 @@ import dev.hedgerow.fleet.registry.Keys;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.KeyRange;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @AlsoReplicated
@@ -101,100 +96,15 @@ class JoinTest {
     }
 
     @Test
-    void lostInstanceIsNoRoute() {
+    void retiredInstanceHasNoVolumesAndCannotJoinAgain() {
         Instance node = testFleet.join();
-        testFleet.attached(TestFleet.SMALL, node);
-        AllocateRequest request = testFleet.request(TestFleet.SMALL);
-        testFleet.fleet.allocate(request);
-        testFleet.clock.passes(Fleet.SILENCE.plusSeconds(1));
-        testFleet.fleet.markUnresponsive(Fleet.SILENCE);
+        VolumeId volume = testFleet.attached(TestFleet.SMALL, node);
 
-        assertThat(testFleet.fleet.locate(request.graph()).route().host()).isEmpty();
-        refused(
-                Failure.NO_CAPACITY,
-                () -> testFleet.fleet.allocate(testFleet.request(TestFleet.SMALL)));
-    }
+        testFleet.fleet.retire(node.id());
+        testFleet.fleet.retire(node.id());
 
-    @Test
-    @Timeout(60)
-    void graphsOfAnInstanceThatStaysLostMoveToAnotherOne() {
-        Instance lost = testFleet.join();
-        VolumeId from = testFleet.attached(TestFleet.SMALL, lost);
-        AllocateRequest request = testFleet.request(TestFleet.SMALL);
-        testFleet.fleet.allocate(request);
-        GraphId subgraph =
-                testFleet
-                        .fleet
-                        .allocate(
-                                new AllocateRequest(
-                                        TestFleet.ANNA,
-                                        testFleet.ids.graph(),
-                                        TestFleet.SMALL.name(),
-                                        Optional.of(request.graph())))
-                        .graph();
-        testFleet.clock.passes(Fleet.MOVED_AFTER.plusSeconds(1));
-        Instance other = testFleet.join();
-        assertThat(testFleet.fleet.markUnresponsive(Fleet.SILENCE)).containsExactly(lost.id());
-        assertThat(testFleet.fleet.lostWithGraphs(Fleet.MOVED_AFTER.multipliedBy(2))).isEmpty();
-        var reported = new CompletableFuture<Instance>();
-        try (var _ =
-                testFleet.fleet.startHeartbeat(other, List::of, reported::complete, () -> {})) {
-            assertThat(reported.join().id()).isEqualTo(lost.id());
-        }
-        // no volume has room yet
-        assertThat(moveGraphs(lost)).isEmpty();
-        VolumeId to = testFleet.attached(TestFleet.SMALL, other);
-
-        assertThat(moveGraphs(lost)).containsExactly(request.graph());
-        assertThat(testFleet.fleet.locate(request.graph()).volume()).isEqualTo(to);
-        assertThat(testFleet.fleet.locate(subgraph).volume()).isEqualTo(to);
-        assertThat(testFleet.fleet.graphsOn(from, Page.Request.first(10)).items()).isEmpty();
-        assertThat(testFleet.fleet.lostWithGraphs(Fleet.MOVED_AFTER)).isEmpty();
-    }
-
-    private List<GraphId> moveGraphs(Instance from) {
-        var moved = new ArrayList<GraphId>();
-        testFleet.fleet.moveGraphs(
-                from.id(),
-                moved::add,
-                (_, e) -> assertThat(e.failure()).isEqualTo(Failure.NO_CAPACITY));
-        return moved;
-    }
-
-    private void retire(Instance node) {
-        testFleet.store.transact(tx -> {
-            testFleet.fleet.retire(tx, node.id());
-            testFleet.fleet.retireVolumes(tx, node.id());
-            return node;
-        });
-    }
-
-    @Test
-    void retiredInstanceHasNoGraphsAndNoVolumesAndCannotJoinAgain() {
-        Instance node = testFleet.join();
-        VolumeId from = testFleet.attached(TestFleet.SMALL, node);
-        AllocateRequest request = testFleet.request(TestFleet.SMALL);
-        testFleet.fleet.allocate(request);
-        VolumeId to = testFleet.attached(TestFleet.SMALL, testFleet.join());
-
-        retire(node);
-        assertThat(moveGraphs(node)).containsExactly(request.graph());
-        retire(node);
-
-        assertThat(testFleet.fleet.locate(request.graph()).volume()).isEqualTo(to);
-        assertThat(testFleet.fleet.volume(from).state()).isEqualTo(VolumeState.RETIRED);
+        assertThat(testFleet.fleet.volume(volume).state()).isEqualTo(VolumeState.RETIRED);
         refused(Failure.WRONG_STATE, () -> testFleet.join(node.id()));
-    }
-
-    @Test
-    void cordonedInstanceStaysSoWhenItJoinsAgain() {
-        Instance node = testFleet.join();
-        testFleet.fleet.cordon(node.id());
-        testFleet.fleet.cordon(node.id());
-
-        assertThat(testFleet.join(node.id()).state()).isEqualTo(InstanceState.CORDONED);
-        assertThat(testFleet.fleet.uncordon(node.id()).state()).isEqualTo(InstanceState.READY);
-        refused(Failure.INSTANCE_NOT_FOUND, () -> testFleet.fleet.cordon(testFleet.ids.instance()));
     }
 
     @Test
@@ -230,9 +140,6 @@ class JoinTest {
         refused(
                 Failure.INVALID_REQUEST,
                 () -> new InstanceSpec("h:1", "Zone A", "t", new Capacity(1, 1, 1), Map.of()));
-        refused(Failure.INVALID_REQUEST, () -> new Tier("t", 0, 1, 1));
-        refused(Failure.INVALID_REQUEST, () -> new Tier("t", 1, 0, 1));
-        refused(Failure.INVALID_REQUEST, () -> new Owner("", "x"));
     }
 
     @Test

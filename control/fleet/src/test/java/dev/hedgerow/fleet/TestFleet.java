@@ -12,7 +12,6 @@ import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.Condition;
@@ -20,10 +19,8 @@ import java.util.concurrent.locks.Lock;
 
 /** A fleet with a store on a simulated disk and volumes in a real folder. */
 final class TestFleet implements AutoCloseable {
-    static final Tier SMALL = new Tier("small", 4, 1 << 20, 2);
-    static final Tier LARGE = new Tier("large", 50, 1 << 20, 10);
-    static final Owner ANNA = new Owner("default", "anna");
-    static final Owner BERT = new Owner("default", "bert");
+    static final String SMALL = "small";
+    static final String LARGE = "large";
 
     final ShiftedClock clock = new ShiftedClock();
     final Environment environment;
@@ -46,7 +43,7 @@ final class TestFleet implements AutoCloseable {
     }
 
     Fleet fleet(FleetFailpoints fleetFailpoints) {
-        return new Fleet(store, environment, List.of(SMALL, LARGE), volumes, fleetFailpoints);
+        return new Fleet(store, environment, volumes, fleetFailpoints);
     }
 
     /** Simulates the end of the process. Another one opens the same files. */
@@ -72,20 +69,16 @@ final class TestFleet implements AutoCloseable {
                 address, "here", "local", new Capacity(1000, 1L << 40, 1L << 30), Map.of());
     }
 
-    static VolumeSpec in(Tier tier) {
-        return new VolumeSpec("here", tier.name(), LocalVolumes.NAME);
+    static VolumeSpec in(String tier) {
+        return new VolumeSpec("here", tier, LocalVolumes.NAME);
     }
 
-    VolumeId register(Tier tier) {
+    VolumeId register(String tier) {
         return fleet.registerVolume(ids.volume(), in(tier)).id();
     }
 
-    VolumeId attached(Tier tier, Instance node) {
+    VolumeId attached(String tier, Instance node) {
         return fleet.attach(register(tier), node).id();
-    }
-
-    AllocateRequest request(Tier tier) {
-        return AllocateRequest.of(ANNA, ids.graph(), tier);
     }
 
     @Override

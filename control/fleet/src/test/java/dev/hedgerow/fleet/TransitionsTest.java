@@ -17,9 +17,7 @@ class TransitionsTest {
                 "instance\n"
                         + InstanceState.TRANSITIONS.diagram()
                         + "\nvolume\n"
-                        + VolumeState.TRANSITIONS.diagram()
-                        + "\nplacement\n"
-                        + PlacementState.TRANSITIONS.diagram();
+                        + VolumeState.TRANSITIONS.diagram();
         try (var file = TransitionsTest.class.getResourceAsStream("/states.txt")) {
             assertThat(file).isNotNull();
             assertThat(drawn).isEqualTo(new String(file.readAllBytes(), StandardCharsets.UTF_8));
@@ -33,10 +31,8 @@ class TransitionsTest {
                         Failure.WRONG_STATE,
                         () ->
                                 InstanceState.TRANSITIONS.checked(
-                                        "in_x", InstanceState.LOST, InstanceState.DRAINING));
+                                        "in_x", InstanceState.LOST, InstanceState.JOINING));
 
-        assertThat(sentence).contains("in_x is lost", "draining", "ready, retired");
-        assertThat(PlacementState.TRANSITIONS.allows(PlacementState.DELETED, PlacementState.ACTIVE))
-                .isFalse();
+        assertThat(sentence).contains("in_x is lost", "joining", "ready, retired");
     }
 }

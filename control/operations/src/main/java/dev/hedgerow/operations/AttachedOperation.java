@@ -11,7 +11,11 @@ import dev.hedgerow.kernel.Failure;
  * expires.
  */
 public interface AttachedOperation {
-    Progress progress();
+    Steps steps();
+
+    default Progress progress() {
+        return steps().progress();
+    }
 
     void succeed(Object output);
 

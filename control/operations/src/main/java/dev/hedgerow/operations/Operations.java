@@ -47,9 +47,17 @@ public final class Operations {
     private volatile Optional<AttachedRuns> attachedRuns = Optional.empty();
 
     public Operations(Store store, Environment environment) {
+        this(store, 0, environment);
+    }
+
+    /**
+     * @param cell the number of the store in its fleet, which the ids carry
+     */
+    public Operations(Store store, int cell, Environment environment) {
         this.operationsContext = OperationsContext.of(store, environment);
         this.enqueue =
-                new Enqueue(environment, operationsContext.records(), operationsContext.lines());
+                new Enqueue(
+                        cell, environment, operationsContext.records(), operationsContext.lines());
         this.cancellation =
                 new Cancellation(operationsContext.records(), operationsContext.endings());
     }
@@ -328,5 +336,10 @@ public final class Operations {
         try (Store.Snapshot snapshot = operationsContext.store().snapshot()) {
             return question.apply(snapshot);
         }
+    }
+
+    /** The operations on a target that have not ended, a row each. Sealing it rejects new ones. */
+    public static KeyRange queue(Target target) {
+        return Keys.open(target);
     }
 }

@@ -11,6 +11,7 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,17 @@ public final class Schedules {
         return reader.scan(range, Page.Request.LIMIT_MAX, Direction.ASCENDING).stream()
                 .map(ScheduleRows::decode)
                 .toList();
+    }
+
+    /** The schedules of a group, for {@link #importGroup} in another store. */
+    public Tuple exportGroup(Reader reader, String group) {
+        return Tuple.ofAll(group(reader, group).stream().map(Json::bytes).toList());
+    }
+
+    public void importGroup(Transaction tx, Tuple exported) {
+        for (int i = 0; i < exported.size(); i++) {
+            ScheduleRows.save(tx, Json.read("schedule", exported.bytes(i), Schedule.class));
+        }
     }
 
     public void pauseGroup(Transaction tx, String group) {

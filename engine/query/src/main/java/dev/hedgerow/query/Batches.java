@@ -48,6 +48,21 @@ final class Batches implements PreparedQuery.Transactions {
 
     /** The result has the last commit, with the counts of all. */
     Update.Result run() {
+        try {
+            return runAll();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.MOVED || committed.isEmpty()) {
+                throw e;
+            }
+            // MOVED would make a router or a driver repeat the committed batches
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.WRONG_STATE,
+                    "The graph has moved or was hibernated between two batches. Run the query for the remaining rows.");
+        }
+    }
+
+    private Update.Result runAll() {
         Clock clock = executor.environment().clock();
         long begun = clock.nanos();
         return executor.transactions()

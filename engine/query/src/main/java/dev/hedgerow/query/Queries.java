@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -486,5 +487,10 @@ public final class Queries {
                         at,
                         address -> versions.get(graph, address, clock.deadline(timeout)));
         return admit(owner, timeout, account -> ObservedSchema.of(version.data(), account));
+    }
+
+    /** Limits the working memory of each token to so many bytes, while they are more than 0. */
+    public void limitMemory(LongSupplier bytes) {
+        scheduler.cap(bytes);
     }
 }

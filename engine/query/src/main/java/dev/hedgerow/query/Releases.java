@@ -342,4 +342,12 @@ public final class Releases {
     public static KeyRange keys() {
         return QueryKeys.releases();
     }
+
+    /** The releases of a graph, the names of their protections, and its lock. */
+    public static List<KeyRange> keys(GraphId graph) {
+        return List.of(
+                QueryKeys.releases(graph),
+                QueryKeys.kept(graph),
+                KeyRange.single(QueryKeys.lock(graph)));
+    }
 }

@@ -22,7 +22,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Deletes graphs of a catalog, brings them back, and removes their rows. */
+/**
+ * Takes graphs out of a catalog, by deletion or by a move, brings them back, and removes their
+ * rows.
+ */
 public final class DeletedGraphs {
     private final Store store;
     private final Graphs graphs;
@@ -38,7 +41,7 @@ public final class DeletedGraphs {
      */
     public void delete(Transaction tx, GraphId id) {
         CatalogEntry entry = graphs.entry(tx, id);
-        graphs.count(tx, entry.tenant(), entry.actor(), -1);
+
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())));
         tx.put(GraphKeys.deleted(entry.tenant(), id), Tuple.of(store.time().toEpochMilli()));
@@ -46,7 +49,11 @@ public final class DeletedGraphs {
         move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
     }
 
-    private static void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
+    private void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
+        // a hibernated graph takes no writes anyway
+        if (store.transfers().isHidden(branches)) {
+            return;
+        }
         for (Entry branch : tx.stream(branches)) {
             tx.put(to.apply(branch.key().tuple().string(2)), branch.value());
             tx.delete(branch.key());
@@ -92,7 +99,7 @@ public final class DeletedGraphs {
         BranchName.checked("graph", name);
         unmark(tx, deleted);
         graphs.takeName(tx, deleted, name);
-        graphs.count(tx, deleted.tenant(), deleted.actor(), 1);
+
         move(tx, GraphKeys.hiddenBranches(id), branch -> GraphKeys.branch(id, branch));
     }
 
@@ -153,5 +160,49 @@ public final class DeletedGraphs {
             Store.Scope.find(tx, keys).ifPresent(scope -> change.accept(scope, tx));
             return keys;
         });
+    }
+
+    /** A graph whose rows this store has. */
+    public record Stored(CatalogEntry entry, boolean isDeleted) {}
+
+    /**
+     * The graphs of all tenants that exist or can be undeleted, ordered by id, after the given one.
+     */
+    public Stream<Stored> stored(Reader reader, String after) {
+        KeyRange rest =
+                KeyRange.below(GraphKeys.GRAPH, Tuple.of("graph"))
+                        .after(GraphKeys.GRAPH.key("graph", after));
+        return StreamSupport.stream(reader.stream(rest).spliterator(), false)
+                .map(row ->
+                        new Stored(
+                                Graphs.decode(
+                                        new GraphId(row.key().tuple().string(1)), row.tuple()),
+                                !row.tuple().isNull(4)))
+                .filter(each -> !each.isDeleted() || find(reader, each.entry()).isPresent());
+    }
+
+    /** Whether the graph exists or was deleted here, and has not moved away. */
+    public boolean isOwned(Reader reader, GraphId id) {
+        return reader.get(Graphs.graphKey(id))
+                .filter(row -> row.tuple().size() <= Graphs.CELL)
+                .isPresent();
+    }
+
+    /** Gives a graph to another cell. Its name is free here, and its id fails with MOVED. */
+    public void release(Transaction tx, GraphId id, int cell) {
+        CatalogEntry entry = graphs.entry(tx, id);
+        tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
+        tx.put(GraphKeys.released(entry.tenant(), entry.name()), Tuple.of(id.value()));
+        tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())).with(cell));
+    }
+
+    /** Adds a graph whose rows have come from another cell. */
+    public void adopt(Transaction tx, CatalogEntry entry) {
+        graphs.takeName(tx, entry, entry.name());
+    }
+
+    /** When a graph was last created, renamed, undeleted or received. */
+    public Instant changed(GraphId id) {
+        return store.transact(tx -> tx.get(Graphs.graphKey(id))).orElseThrow().stamp().instant();
     }
 }

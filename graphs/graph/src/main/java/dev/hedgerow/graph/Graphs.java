@@ -33,10 +33,10 @@ import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import dev.hedgerow.store.Transaction.RowCounter;
 import dev.hedgerow.store.Tuple;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,12 +54,19 @@ import java.util.stream.StreamSupport;
  * used again. Methods with a {@link Transaction} take part in it.
  */
 public final class Graphs {
+    /** The field of a catalog row with the cell to which the graph has moved. */
+    static final int CELL = 5;
+
+    /** How long a request that was routed before a move can still arrive. */
+    private static final Duration ROUTED_MAX = Duration.ofMinutes(20);
+
     private final Store store;
     private final Environment environment;
     private final Ids ids;
     private final LoadRequest.Limits loads;
     private final SchemaVersions schemas;
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
+    private volatile Consumer<GraphId> uses = _ -> {};
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
@@ -90,7 +97,7 @@ public final class Graphs {
      */
     public Graph create(CreateGraph request) {
         Schema schema = schema(request);
-        return open(store.transact(tx -> create(tx, request, schema)));
+        return open(store.<GraphId>transact(tx -> create(tx, request, schema)));
     }
 
     /** {@link #create(CreateGraph)} in the caller's transaction. */
@@ -130,7 +137,7 @@ public final class Graphs {
             String actor,
             Optional<CommitTimestamp> created) {
         requireFree(tx, tenant, name);
-        count(tx, tenant, actor, 1);
+
         tx.put(GraphKeys.name(tenant, name), Tuple.of(id.value()));
         if (created.isPresent()) {
             tx.put(graphKey(id), Tuple.of(tenant, name, actor, created.get(), null));
@@ -233,11 +240,30 @@ public final class Graphs {
      * @throws HedgerowException GRAPH_NOT_FOUND if it does not exist or was deleted
      */
     public Graph open(GraphId id) {
-        return open(id, entry(id));
+        return open(entry(id));
     }
 
-    private Graph open(GraphId id, CatalogEntry entry) {
-        return new Graph(context(id), entry);
+    public Graph open(CatalogEntry entry) {
+        uses.accept(entry.id());
+        return peek(entry);
+    }
+
+    /** Opens a graph without counting as a use. Reads of a hibernated one fail with MOVED. */
+    public Graph peek(CatalogEntry entry) {
+        return new Graph(context(entry.id()), entry);
+    }
+
+    /** Sets the listener that runs before a graph is opened. It can block, and throw. */
+    public void onUse(Consumer<GraphId> listener) {
+        uses = listener;
+    }
+
+    /** The graph that has recently moved away with this name. */
+    public Optional<GraphId> released(Reader reader, String tenant, String name) {
+        return reader.get(GraphKeys.released(tenant, name))
+                .filter(row -> row.stamp().instant().plus(ROUTED_MAX).isAfter(store.time()))
+                .map(row -> new GraphId(row.tuple().string(0)))
+                .filter(id -> reader.get(graphKey(id)).orElseThrow().tuple().size() > CELL);
     }
 
     /** The number of stored rows that this node has checked or converted for schema changes. */
@@ -252,11 +278,6 @@ public final class Graphs {
         }
     }
 
-    /** The graph whose {@linkplain Graph#keys keys} begin where the range begins, if it exists. */
-    public Optional<CatalogEntry> startingAt(KeyRange range) {
-        return ownerOf(range).flatMap(this::find);
-    }
-
     /** {@link #entry(GraphId)}, or empty if the graph does not exist. */
     public Optional<CatalogEntry> find(GraphId id) {
         try (var now = store.snapshot()) {
@@ -269,9 +290,14 @@ public final class Graphs {
 
     /** {@link #entry(GraphId)} at the reader's timestamp. */
     public CatalogEntry entry(Reader reader, GraphId id) {
-        return reader.get(graphKey(id))
-                .map(Entry::tuple)
-                .filter(row -> row.isNull(4))
+        Optional<Tuple> found = reader.get(graphKey(id)).map(Entry::tuple);
+        if (found.isPresent() && found.get().size() > CELL) {
+            throw HedgerowException.of(
+                    Failure.MOVED,
+                    "The graph %s has moved to another cell; try again".formatted(id),
+                    Map.of("cell", Math.toIntExact(found.get().number(CELL))));
+        }
+        return found.filter(row -> row.isNull(4))
                 .map(row -> decode(id, row))
                 .orElseThrow(() ->
                         HedgerowException.of(
@@ -291,7 +317,7 @@ public final class Graphs {
     /** The graph with this name. */
     public Optional<Graph> find(String tenant, String name) {
         try (var now = store.snapshot()) {
-            return find(now, tenant, name).map(id -> open(id, entry(now, id)));
+            return find(now, tenant, name).map(id -> open(entry(now, id)));
         }
     }
 
@@ -308,32 +334,6 @@ public final class Graphs {
         }
     }
 
-    /** The number of the tenant's graphs. */
-    public RowCounter counter(String tenant) {
-        return new RowCounter(
-                GraphKeys.graphCount(tenant), reader -> entries(reader, tenant).count());
-    }
-
-    /** The number of the tenant's graphs that the actor has created. */
-    public RowCounter counter(String tenant, String actor) {
-        return new RowCounter(
-                GraphKeys.graphCount(tenant, actor),
-                reader ->
-                        entries(reader, tenant)
-                                .map(name -> entry(reader, new GraphId(name.tuple().string(0))))
-                                .filter(graph -> graph.actor().equals(actor))
-                                .count());
-    }
-
-    private static Stream<Entry> entries(Reader reader, String tenant) {
-        return StreamSupport.stream(reader.stream(GraphKeys.names(tenant)).spliterator(), false);
-    }
-
-    void count(Transaction tx, String tenant, String actor, long delta) {
-        counter(tenant).add(tx, delta);
-        counter(tenant, actor).add(tx, delta);
-    }
-
     /** {@link #list(String, Optional, int)} at the reader's timestamp. */
     public List<CatalogEntry> list(
             Reader reader, String tenant, Optional<String> after, int limit) {
@@ -342,6 +342,19 @@ public final class Graphs {
         return reader.scan(rest, limit, Direction.ASCENDING).stream()
                 .map(entry -> entry(reader, new GraphId(entry.tuple().string(0))))
                 .toList();
+    }
+
+    /** The ids of the graphs of all tenants. */
+    public Stream<GraphId> all(Reader reader) {
+        return StreamSupport.stream(reader.stream(GraphKeys.names()).spliterator(), false)
+                .map(name -> new GraphId(name.tuple().string(0)));
+    }
+
+    /** Counts {@link #all}. */
+    public long count() {
+        try (var now = store.snapshot()) {
+            return all(now).count();
+        }
     }
 
     /** Renames the graph. Its id and all references to it stay. */

@@ -78,6 +78,7 @@ public final class Automation {
                             oneOf = {
                                 "operation.failed",
                                 "source.failed",
+                                "instance.replaced",
                                 "graph.stale",
                                 "review.opened",
                                 "review.returned",

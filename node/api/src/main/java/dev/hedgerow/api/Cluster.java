@@ -10,8 +10,16 @@ import java.util.Optional;
  * A cluster with its members.
  *
  * @param retentionDays how long old versions of tables, operations and tokens are kept
+ * @param format of the data and messages that the members write
  */
-public record Cluster(String id, List<Member> members, int retentionDays) {
+public record Cluster(String id, List<Member> members, int retentionDays, int format) {
+    /**
+     * The certificate of a member.
+     *
+     * @param generation how often its key was replaced
+     */
+    public record MemberKey(String node, long generation) {}
+
     /**
      * A member.
      *
@@ -60,7 +68,7 @@ public record Cluster(String id, List<Member> members, int retentionDays) {
             Optional<String> content) {}
 
     /**
-     * A request to give a graph, a table or a range to a group. It has exactly one of the three.
+     * A request to give a table or a range to a group. It has exactly one of the two.
      *
      * @param group an existing group, or the next number for a new one
      * @param segment only these items of the table, as in a parallel scan: {@code 0/2} is the first
@@ -70,21 +78,12 @@ public record Cluster(String id, List<Member> members, int retentionDays) {
     @SchemaName("MoveRange")
     public record Move(
             @Constraint(min = 0, max = 7) int group,
-            Optional<String> graph,
             Optional<String> table,
             Optional<String> segment,
             Optional<String> range) {
-        public static Move ofGraph(String graph, int group) {
-            return new Move(
-                    group,
-                    Optional.of(graph),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty());
-        }
 
         public static Move ofTable(String table, Optional<String> segment, int group) {
-            return new Move(group, Optional.empty(), Optional.of(table), segment, Optional.empty());
+            return new Move(group, Optional.of(table), segment, Optional.empty());
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param branch the default branch
  * @param commit the head of the default branch
  * @param counts the number of nodes or edges by type
+ * @param hibernated whether its rows are in the archive location, until the next request for them
  */
 public record Graph(
         String id,
@@ -25,10 +26,29 @@ public record Graph(
         String commit,
         Map<String, Long> counts,
         Optional<Freshness> freshness,
-        Optional<Operation> lastOperation) {
-    /** A page of graphs. {@code next} is the position of the next page, empty on the last one. */
+        Optional<Operation> lastOperation,
+        boolean hibernated) {
+    /**
+     * A page of graphs.
+     *
+     * @param next the position of the next page, empty on the last one
+     * @param offline in the order by name: further graphs of this page
+     * @param silentCells in other orders: they did not answer, so their graphs are missing
+     */
     @SchemaName("GraphPage")
-    public record Page(List<Graph> graphs, Optional<String> next) {}
+    public record Page(
+            List<Graph> graphs,
+            Optional<String> next,
+            Optional<List<Offline>> offline,
+            Optional<List<String>> silentCells) {
+        public Page(List<Graph> graphs, Optional<String> next) {
+            this(graphs, next, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /** A graph whose cell did not answer for it. */
+    @SchemaName("OfflineGraph")
+    public record Offline(String id, String name, String cell) {}
 
     /**
      * A request to create a graph.
@@ -40,7 +60,8 @@ public record Graph(
     public record CreateGraph(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
             Optional<String> schema,
-            Optional<String> file) {}
+            Optional<String> file,
+            Optional<Cell.Requirements> placement) {}
 
     /** The new name of a graph. */
     public record RenameGraph(
@@ -112,4 +133,43 @@ public record Graph(
      * @param format {@code parquet}, which is the default, or {@code csv}
      */
     public record StartExport(String to, Optional<String> at, Optional<String> format) {}
+
+    /**
+     * A request to move a graph with its subgraphs.
+     *
+     * @param graph a name, or the id of any tenant's graph
+     * @param to the name of a cell
+     */
+    @SchemaName("MoveGraph")
+    public record Move(String graph, String to) {}
+
+    /**
+     * What a move would do.
+     *
+     * @param graphs the graph and its subgraphs
+     * @param bytes on disk, approximately
+     */
+    public record MovePlan(List<String> graphs, String from, String to, long bytes) {}
+
+    /**
+     * A backup in the archive location.
+     *
+     * @param at it has every commit before this time
+     */
+    public record ArchivedBackup(String id, Instant at) {}
+
+    /** Backups, newest first. */
+    public record ArchivedBackups(List<ArchivedBackup> backups) {}
+
+    /**
+     * A request to create a graph from a backup.
+     *
+     * @param graph the name at the time of the backup
+     * @param backup its id. Default: the newest.
+     * @param name of the new graph
+     */
+    public record RestoreBackup(
+            String graph,
+            Optional<String> backup,
+            @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name) {}
 }

@@ -9,8 +9,7 @@ import java.util.Optional;
 /** A running node. */
 public record Instance(
         String id,
-        @Constraint(oneOf = {"joining", "ready", "cordoned", "draining", "retired", "lost"})
-                String state,
+        @Constraint(oneOf = {"joining", "ready", "retired", "lost"}) String state,
         String address,
         String zone,
         String tier,
@@ -23,8 +22,16 @@ public record Instance(
     public record Capacity(long graphs, long bytes, long memoryBytes) {}
 
     /**
-     * A page of instances. {@code next} is the position of the next page, empty on the last one.
+     * A page of instances.
+     *
+     * @param next the position of the next page, empty on the last one
+     * @param silentCells did not answer, so their instances are missing
      */
     @SchemaName("InstancePage")
-    public record Page(List<Instance> instances, Optional<String> next) {}
+    public record Page(
+            List<Instance> instances, Optional<String> next, Optional<List<String>> silentCells) {
+        public Page(List<Instance> instances, Optional<String> next) {
+            this(instances, next, Optional.empty());
+        }
+    }
 }

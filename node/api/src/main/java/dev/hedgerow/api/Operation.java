@@ -53,10 +53,18 @@ public record Operation(
     private static final Set<String> ENDED = Set.of("succeeded", "failed", "cancelled", "expired");
 
     /**
-     * A page of operations. {@code next} is the position of the next page, empty on the last one.
+     * A page of operations.
+     *
+     * @param next the position of the next page, empty on the last one
+     * @param silentCells did not answer, so their operations are missing
      */
     @SchemaName("OperationPage")
-    public record Page(List<Operation> operations, Optional<String> next) {}
+    public record Page(
+            List<Operation> operations, Optional<String> next, Optional<List<String>> silentCells) {
+        public Page(List<Operation> operations, Optional<String> next) {
+            this(operations, next, Optional.empty());
+        }
+    }
 
     /** Whether it has ended. An unknown state counts as running. */
     public boolean ended() {

@@ -31,9 +31,28 @@ public record Token(
     @SchemaName("TokenPage")
     public record Page(List<Token> tokens, Optional<String> next) {}
 
-    /** A revoked token. */
+    /**
+     * A revoked token.
+     *
+     * @param unconfirmed nodes that did not confirm the revocation. They refuse the token after
+     *     {@code registry-grace} at the latest.
+     */
     @SchemaName("RevokedToken")
-    public record Revoked(String id, String name) {}
+    public record Revoked(String id, String name, Optional<List<String>> unconfirmed) {}
+
+    /**
+     * A namespace of graphs and tokens.
+     *
+     * @param token the secret of a new administrator. Only the first response to the request
+     *     contains it.
+     */
+    public record Tenant(String name, long graphs, Optional<String> token) {}
+
+    /** A page of tenants. {@code next} is the position of the next page, empty on the last one. */
+    public record TenantPage(List<Tenant> tenants, Optional<String> next) {}
+
+    /** A request to create a tenant. */
+    public record CreateTenant(String name) {}
 
     /**
      * The caller and its permissions.
@@ -58,8 +77,8 @@ public record Token(
      * @param name the actor of commits and operations
      * @param right {@code write} includes {@code read}. {@code administer} includes both, and the
      *     deletion of graphs and the administration of tokens.
-     * @param graphs names or ids of graphs. The token sees only these. Default: all graphs. An
-     *     empty list means none.
+     * @param graphs names or ids of graphs, or patterns in which an asterisk stands for any
+     *     characters. The token sees only these. Default: all graphs. An empty list means none.
      * @param branches the prefix of branches that the token can write, such as {@code agent/}.
      *     Default: all branches. An empty text means none.
      * @param queries names of stored queries. The token can then only run these, on its {@code

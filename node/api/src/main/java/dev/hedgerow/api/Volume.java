@@ -2,6 +2,7 @@ package dev.hedgerow.api;
 
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.api.schema.SchemaName;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,22 +34,86 @@ public record Volume(
         Optional<String> instance,
         long epoch,
         Optional<Operation> lastOperation) {
-    /** A page of volumes. {@code next} is the position of the next page, empty on the last one. */
+    /**
+     * A page of volumes.
+     *
+     * @param next the position of the next page, empty on the last one
+     * @param silentCells did not answer, so their volumes are missing
+     */
     @SchemaName("VolumePage")
-    public record Page(List<Volume> volumes, Optional<String> next) {}
+    public record Page(
+            List<Volume> volumes, Optional<String> next, Optional<List<String>> silentCells) {
+        public Page(List<Volume> volumes, Optional<String> next) {
+            this(volumes, next, Optional.empty());
+        }
+    }
 
-    /** The volume and the instance of a graph's projection. */
-    public record Placement(
-            String graph,
-            String name,
-            String owner,
-            String tenant,
-            String volume,
-            Optional<String> instance,
-            Optional<String> parent,
-            boolean subgraph,
-            @Constraint(oneOf = {"reserved", "creating", "active", "moving", "deleting", "deleted"})
-                    String state,
+    /**
+     * The machines and volumes that the provider has for this fleet.
+     *
+     * @param name its setting; {@code none} without a provider
+     * @param problems what an operator has to repair
+     */
+    public record Provider(
+            String name, List<Machine> instances, List<Disk> volumes, List<String> problems) {}
+
+    /**
+     * An instance of the provider.
+     *
+     * @param handle the provider's name for it
+     * @param state {@code new} waits for an empty volume, and {@code spare} for that of another
+     *     instance
+     */
+    @SchemaName("ProviderInstance")
+    public record Machine(
+            String id,
+            String handle,
+            String zone,
+            @Constraint(oneOf = {"new", "spare", "attached", "stopped"}) String state,
+            List<String> volumes,
+            Optional<Operation> lastOperation) {}
+
+    /**
+     * A volume of the provider, with the whole store of a cell.
+     *
+     * @param epoch grows with each attachment
+     */
+    @SchemaName("ProviderVolume")
+    public record Disk(
+            String id,
+            String handle,
+            String zone,
+            int gibibytes,
             long epoch,
-            Optional<String> route) {}
+            Optional<String> instance,
+            Optional<String> cell,
+            List<Snapshot> snapshots,
+            Optional<Operation> lastOperation) {}
+
+    /** A copy of a volume at one moment. It can be used when its state is {@code completed}. */
+    @SchemaName("VolumeSnapshot")
+    public record Snapshot(String name, String handle, String state, Instant createdAt) {}
+
+    /**
+     * A request to change an instance or a volume.
+     *
+     * @param target an instance for the first two kinds, and otherwise a volume
+     * @param spare for a replacement; any in the zone by default
+     * @param gibibytes the size of a new or grown volume
+     * @param snapshot its name
+     */
+    public record ProviderTask(
+            @Constraint(
+                            oneOf = {
+                                "replace-instance",
+                                "create-volume",
+                                "grow-volume",
+                                "snapshot-volume",
+                                "delete-snapshot"
+                            })
+                    String kind,
+            String target,
+            Optional<String> spare,
+            Optional<Integer> gibibytes,
+            Optional<String> snapshot) {}
 }

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 public final class BoltServer implements AutoCloseable {
     private final NettyServer server;
     private final Optional<Members> members;
-    private final Optional<Tunnels> tunnels;
+    private final Tunnels tunnels;
 
     /**
      * Where and how the server listens.
@@ -42,7 +42,7 @@ public final class BoltServer implements AutoCloseable {
         void answered(String request, String status, Duration took);
     }
 
-    private BoltServer(NettyServer server, Optional<Members> members, Optional<Tunnels> tunnels) {
+    private BoltServer(NettyServer server, Optional<Members> members, Tunnels tunnels) {
         this.members = members;
         this.server = server;
         this.tunnels = tunnels;
@@ -68,7 +68,9 @@ public final class BoltServer implements AutoCloseable {
                 new Session.Context(useCases, admission, observer, members, settings, environment);
         server.accept(context);
         return new BoltServer(
-                server, members, cluster.map(each -> new Tunnels(each.peers(), context)));
+                server,
+                members,
+                new Tunnels(cluster.map(Cluster::peers), useCases.fleet().link(), context));
     }
 
     public int port() {
@@ -87,7 +89,7 @@ public final class BoltServer implements AutoCloseable {
     @Override
     public void close() {
         members.ifPresent(Members::withdraw);
-        tunnels.ifPresent(Tunnels::close);
+        tunnels.close();
         server.close();
     }
 }

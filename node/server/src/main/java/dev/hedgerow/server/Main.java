@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.bolt.BoltEndpoint;
+import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Route;
@@ -25,6 +26,8 @@ import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
+import dev.hedgerow.server.node.PeerDiscovery;
+import dev.hedgerow.server.node.VolumeStart;
 import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
@@ -39,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +68,7 @@ public final class Main {
     private final NodeConfiguration configuration;
     private final Environment world;
     private final RestContext restContext;
+    private final Gateway gateway;
     private final AtomicReference<Optional<Node>> node = new AtomicReference<>(Optional.empty());
     private final AtomicReference<Optional<DynamoDbEndpoint>> tables =
             new AtomicReference<>(Optional.empty());
@@ -80,6 +85,7 @@ public final class Main {
                         configuration.quotas(),
                         LIMITS.bodies().memoryMax(),
                         configuration.data().resolve("uploads"));
+        this.gateway = new Gateway(restContext, world);
         this.startedAt = world.clock().instant();
     }
 
@@ -110,7 +116,7 @@ public final class Main {
                 return;
             }
             var configuration = ConfigurationReader.read(words, System.getenv());
-            new Main(configuration, Environment.system()).run();
+            up(configuration, words, Environment.system());
         } catch (HedgerowException e) {
             System.err.println("hedgerow: " + e.getMessage());
             e.violations().stream().skip(1).map(Violation::toString).forEach(System.err::println);
@@ -119,6 +125,20 @@ public final class Main {
             // threads of libraries would keep a process alive that serves nothing
             LOG.log(Level.ERROR, "hedgerow failed unexpectedly", e);
             System.exit(Failure.INTERNAL.kind().exitCode());
+        }
+    }
+
+    private static void up(NodeConfiguration given, List<String> flags, Environment world) {
+        if (!given.cell().isOnVolume()) {
+            new Main(given, world).run();
+            return;
+        }
+        try (var _ = NodeFiles.lock(given.data())) {
+            new Main(
+                            VolumeStart.await(
+                                    given, flags, world, line -> print("hedgerow: " + line)),
+                            world)
+                    .run();
         }
     }
 
@@ -215,6 +235,7 @@ public final class Main {
                             .flatMap(requested -> open(requested, started, tls, meters)));
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
+            gateway.open(started.useCases().fleet(), started.cellClient(), meters);
             restContext.open(started.useCases(), started.id());
             started.measure(meters, configuration.data(), world);
             started.warmUp(world);
@@ -230,7 +251,10 @@ public final class Main {
 
     private void printAddresses(NodeFiles files, String url) {
         System.out.println("hedgerow: data in " + configuration.data());
-        System.out.println("hedgerow: the administrator's token is in " + files.tokenFile());
+        System.out.println(
+                node.get().orElseThrow().useCases().accessTokens().areHere()
+                        ? "hedgerow: the administrator's token is in " + files.tokenFile()
+                        : "hedgerow: this is a cell of a fleet, and accepts its tokens");
         bolt.get()
                 .ifPresent(server ->
                         System.out.println(
@@ -335,17 +359,20 @@ public final class Main {
     }
 
     private HttpServer.Settings settings(NodeFiles files, Optional<NodeTls> tls) {
+        var hosts = new HashSet<>(HttpServer.loopbackHosts());
+        configuration.cluster().peers().ifPresent(peers -> hosts.add(peers.self().getHost()));
         return new HttpServer.Settings(
                 new InetSocketAddress(configuration.bind(), configuration.port()),
                 files.uploads(),
-                configuration.isLoopback() ? HttpServer.loopbackHosts() : Set.of(),
+                configuration.isLoopback() ? hosts : Set.of(),
                 LIMITS,
                 tls.map(Function.identity()));
     }
 
     private Routes routes(PrometheusMeterRegistry meters) {
-        List<Route> rest = restContext.routes();
+        List<Route> rest = gateway.routes();
         var routes = new ArrayList<Route>(rest);
+        routes.add(gateway.link());
         routes.add(new McpRoute(rest, restContext::authenticate, buildVersion(), world).route());
         routes.addAll(
                 new StatusRoutes(
@@ -374,6 +401,9 @@ public final class Main {
                     tables.get().isPresent()
                             ? NodeStatus.Check.passed("dynamodb")
                             : new NodeStatus.Check("dynamodb", false, "the port is not open yet"));
+        }
+        if (!restContext.isOpen()) {
+            PeerDiscovery.check(configuration).ifPresent(checks::add);
         }
         node.get().map(Main::writeCheck).ifPresent(checks::add);
         node.get().flatMap(Node::lag).map(Main::clusterCheck).ifPresent(checks::add);

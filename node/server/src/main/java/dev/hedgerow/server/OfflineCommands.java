@@ -10,11 +10,13 @@ import dev.hedgerow.server.node.ClusterStart;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.RestoredDataFolder;
-import dev.hedgerow.store.Backup;
+import dev.hedgerow.service.TransferUseCases;
 import dev.hedgerow.store.Backups;
+import dev.hedgerow.store.Backups.Backup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The commands that work on directories instead of a running node. Each returns its output. */
 final class OfflineCommands {
@@ -109,6 +111,9 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
 
     /** {@code backup check BACKUP}, or {@code backup restore BACKUP --data DIR}. */
     static String backup(List<String> words) {
+        if (words.indexOf("fetch") == 0) {
+            return fetch(words);
+        }
         if (words.size() == 2 && words.getFirst().equals("check")) {
             Path folder = LocalPaths.requireLocal(Path.of(words.get(1)));
             Backup whole = Backups.verify(folder);
@@ -140,5 +145,28 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
                 ? "\nOther users of this machine can read the backup, and access keys in it: chmod 700 "
                         + backup
                 : "";
+    }
+
+    /** {@code backup fetch CELL[/ID] BACKUP} with flags as of {@code up}. */
+    private static String fetch(List<String> words) {
+        if (words.size() < 3 || !PrivateFolders.isEmpty(Path.of(words.get(2)))) {
+
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "Expected 'hedgerow backup fetch CELL[/ID] BACKUP' with the name of a cell, and a new or empty directory");
+        }
+        var configuration =
+                ConfigurationReader.read(words.subList(3, words.size()), System.getenv());
+        String[] parts = words.get(1).split("/", 2);
+        Path folder = LocalPaths.requireLocal(Path.of(words.get(2)));
+        var _ = PrivateFolders.make(folder);
+        String id =
+                TransferUseCases.fetch(
+                        configuration.egress().archive(),
+                        parts[0],
+                        Stream.of(parts).skip(1).findFirst(),
+                        folder);
+        return "Fetched %s, %,d bytes. Continue with: hedgerow backup restore %s --data DIR"
+                .formatted(id, Backups.verify(folder).bytes(), folder);
     }
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -7,6 +9,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.service.Principal.Scope;
 import dev.hedgerow.service.access.Digests;
+import dev.hedgerow.service.access.TokenCache;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -33,7 +36,7 @@ import java.util.function.Function;
  */
 public final class AccessTokens {
     /** The tenant of the first token, whose holder operates the node. */
-    static final String TENANT = "default";
+    public static final String TENANT = "default";
 
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final String SECRET = "hg_";
@@ -73,16 +76,53 @@ public final class AccessTokens {
     }
 
     /** The row of a session has the id of its token after the fields of a token. */
-    private static final int TOKEN_FIELDS = 10;
+    private static final int TOKEN_FIELDS = 11;
+
+    private static final CellLink.Method<Principal, Session> BEGIN =
+            new CellLink.Method<>("session.begin", Principal.class, Session.class);
+    private static final CellLink.Method<String, Boolean> END =
+            new CellLink.Method<>("session.end", String.class, Boolean.class);
+
+    private final CellLink link;
+    private final TokenCache rows;
 
     private final Store store;
     private final Environment environment;
     private final Ids ids;
 
-    public AccessTokens(Store store, Environment environment) {
+    /**
+     * @param grace for which a node accepts cached tokens without the control cell
+     */
+    public AccessTokens(Store store, CellLink link, Duration grace, Environment environment) {
+        this.link = link;
+        this.rows = new TokenCache(store, link, grace, environment);
         this.store = store;
         this.environment = environment;
         this.ids = new Ids(environment);
+        if (link.isControl()) {
+            link.serve(BEGIN, this::storeSession);
+            link.serve(END, this::deleteSession);
+        }
+    }
+
+    /** Whether this cell stores the tokens of its fleet. */
+    public boolean areHere() {
+        return link.isControl();
+    }
+
+    /** Learns of revoked tokens. A node calls it with each heartbeat. */
+    public void followRevocations() {
+        rows.follow();
+    }
+
+    /** Tells all nodes about revoked tokens, and returns those that have not confirmed it. */
+    List<String> confirmRevocations() {
+        return rows.confirm();
+    }
+
+    /** Makes other cells forget the tokens that a restore has lost. */
+    public static void invalidateCaches(Transaction tx) {
+        TokenCache.invalidate(tx);
     }
 
     /** Creates the administrator's token. It cannot be read again. */
@@ -165,12 +205,9 @@ public final class AccessTokens {
      * @throws HedgerowException UNAUTHENTICATED if the token is unknown or has expired
      */
     public Principal anyCaller(String secret) {
-        Optional<Reader.Entry> row;
-        try (var snapshot = store.snapshot()) {
-            row = snapshot.get(key(secret));
-        }
+        Optional<Tuple> row = rows.get(key(secret));
         AccessToken token =
-                row.map(entry -> decode(entry.tuple()))
+                row.map(AccessTokens::decode)
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
@@ -184,7 +221,11 @@ public final class AccessTokens {
                             "The access token %s expired at %s; ask for another one"
                                     .formatted(token.id(), end));
                 });
-        Tuple fields = row.orElseThrow().tuple();
+        Tuple fields = row.orElseThrow();
+        if (!areHere() && fields.size() == TOKEN_FIELDS) {
+            // requireValid must find it without the control cell
+            var _ = rows.get(byId(token.tenant(), token.id()));
+        }
         return new Principal(
                 token.id(),
                 fields.size() > TOKEN_FIELDS ? fields.string(TOKEN_FIELDS) : token.id(),
@@ -201,18 +242,16 @@ public final class AccessTokens {
      *     since
      */
     void requireValid(Principal principal) {
-        try (var now = store.snapshot()) {
-            if (find(now, principal.tenant(), principal.account())
-                    .filter(token ->
-                            token.expires()
-                                    .map(environment.clock().instant()::isBefore)
-                                    .orElse(true))
-                    .isEmpty()) {
-                throw HedgerowException.of(
-                        Failure.UNAUTHENTICATED,
-                        "The access token %s was revoked or has expired; ask for another one"
-                                .formatted(principal.account()));
-            }
+        if (rows.get(byId(principal.tenant(), principal.account()))
+                .flatMap(hash -> rows.get(SERVICE.key("access", hash.bytes(0))))
+                .map(AccessTokens::decode)
+                .filter(token ->
+                        token.expires().map(environment.clock().instant()::isBefore).orElse(true))
+                .isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.UNAUTHENTICATED,
+                    "The access token %s was revoked or has expired; ask for another one"
+                            .formatted(principal.account()));
         }
     }
 
@@ -223,6 +262,10 @@ public final class AccessTokens {
      *     session
      */
     public Session beginSession(Principal principal) {
+        return link.call(Cell.CONTROL, BEGIN, principal);
+    }
+
+    private Session storeSession(Principal principal) {
         String secret = newSecret();
         Instant now = environment.clock().instant();
         return store.transact(tx -> {
@@ -257,12 +300,18 @@ public final class AccessTokens {
 
     /** Ends a session. Other tokens stay valid. */
     public void endSession(String secret) {
-        store.transact(tx -> {
+        if (link.call(Cell.CONTROL, END, secret)) {
+            rows.follow();
+        }
+    }
+
+    private boolean deleteSession(String secret) {
+        return store.transact(tx -> {
             Optional<AccessToken> session =
                     tx.get(key(secret))
                             .map(entry -> decode(entry.tuple()))
                             .filter(token -> find(tx, token.tenant(), token.id()).isEmpty());
-            session.ifPresent(_ -> tx.delete(key(secret)));
+            session.ifPresent(_ -> TokenCache.revoke(tx, key(secret)));
             return session.isPresent();
         });
     }
@@ -274,7 +323,7 @@ public final class AccessTokens {
         for (int i = 0; i < sessions.size(); i++) {
             Tuple row = sessions.get(i).tuple();
             if (i >= keep || row.number(1) <= now.toEpochMilli()) {
-                tx.delete(SERVICE.key("access", row.bytes(0)));
+                TokenCache.revoke(tx, SERVICE.key("access", row.bytes(0)));
                 tx.delete(sessions.get(i).key());
             }
         }
@@ -319,8 +368,10 @@ public final class AccessTokens {
     void remove(Transaction tx, AccessToken token) {
         endSessions(tx, token, 0, token.created());
         Key id = byId(token.tenant(), token.id());
-        tx.get(id).ifPresent(entry -> tx.delete(SERVICE.key("access", entry.tuple().bytes(0))));
-        tx.delete(id);
+        tx.get(id)
+                .ifPresent(entry ->
+                        TokenCache.revoke(tx, SERVICE.key("access", entry.tuple().bytes(0))));
+        TokenCache.revoke(tx, id);
     }
 
     private static KeyRange all() {
@@ -346,7 +397,8 @@ public final class AccessTokens {
                 token.expires().map(Instant::toEpochMilli).orElse(null),
                 token.scope().graphs().map(AccessTokens::encode).orElse(null),
                 token.scope().branches().orElse(null),
-                token.scope().queries().map(names -> Tuple.of(names.toArray())).orElse(null));
+                token.scope().queries().map(names -> Tuple.of(names.toArray())).orElse(null),
+                Tuple.of(token.scope().patterns().toArray()));
     }
 
     private static Tuple encode(NavigableSet<GraphId> graphs) {
@@ -359,6 +411,7 @@ public final class AccessTokens {
                         row.isNull(7)
                                 ? Optional.empty()
                                 : Optional.of(set(row.tuple(7), GraphId::new)),
+                        List.copyOf(set(row.tuple(10), pattern -> pattern)),
                         row.isNull(8) ? Optional.empty() : Optional.of(row.string(8)),
                         row.isNull(9)
                                 ? Optional.empty()

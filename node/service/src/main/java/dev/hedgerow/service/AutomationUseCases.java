@@ -352,6 +352,8 @@ public final class AutomationUseCases {
                                             events,
                                             graph.map(each -> each.id().value()),
                                             branch);
+                            // conflicts with a move of the graph
+                            graph.ifPresent(each -> parts.graphs().entry(tx, each.id()));
                             webhook.put(tx, head);
                             return webhook;
                         });

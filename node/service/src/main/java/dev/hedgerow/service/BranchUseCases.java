@@ -140,14 +140,17 @@ public final class BranchUseCases {
                             .formatted(name));
         }
         var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "protect %s %s %s %s".formatted(open.id(), name, protect, selfMerge),
-                        tx -> {
-                            open.protect(tx, name, protect, selfMerge);
-                            return name;
-                        });
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "protect %s %s %s %s"
+                                        .formatted(open.id(), name, protect, selfMerge),
+                                tx -> {
+                                    open.protect(tx, name, protect, selfMerge);
+                                    return name;
+                                });
         return details(principal, graph, open.branch(name));
     }
 
@@ -163,20 +166,25 @@ public final class BranchUseCases {
                         Optional.empty(),
                         "The branch %s was deleted.".formatted(name));
         IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "delete branch %s %s".formatted(open.id(), name),
-                        tx -> {
-                            var _ =
-                                    authorizer.change(
-                                            principal, "delete a branch", open.id().value(), name);
-                            String head = open.head(name).toString();
-                            open.deleteBranch(tx, name);
-                            ReviewStore.closeAll(
-                                    tx, serviceDependencies.events(), open.id(), name, end);
-                            return head;
-                        });
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "delete branch %s %s".formatted(open.id(), name),
+                                tx -> {
+                                    var _ =
+                                            authorizer.change(
+                                                    principal,
+                                                    "delete a branch",
+                                                    open.id().value(),
+                                                    name);
+                                    String head = open.head(name).toString();
+                                    open.deleteBranch(tx, name);
+                                    ReviewStore.closeAll(
+                                            tx, serviceDependencies.events(), open.id(), name, end);
+                                    return head;
+                                });
         serviceDependencies.queries().drop(open.id(), name);
         open.purgeDeletedBranches();
         return new DeletedBranch(
@@ -195,14 +203,16 @@ public final class BranchUseCases {
         authorizer.checkBranch(principal, "create a tag", name);
         var request = CreateBranch.of(name, principal.actor()).from(at);
         var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "tag %s %s %s\n%s".formatted(open.id(), name, at, message),
-                        tx -> {
-                            open.createTag(tx, request, message, TAGS);
-                            return name;
-                        });
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "tag %s %s %s\n%s".formatted(open.id(), name, at, message),
+                                tx -> {
+                                    open.createTag(tx, request, message, TAGS);
+                                    return name;
+                                });
         return open.tag(name);
     }
 
@@ -222,11 +232,13 @@ public final class BranchUseCases {
         Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "delete a tag", graph);
         authorizer.checkBranch(principal, "delete a tag", name);
         var deleted =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "delete tag %s %s".formatted(open.id(), name),
-                        tx -> open.deleteTag(tx, name).commit().toString());
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "delete tag %s %s".formatted(open.id(), name),
+                                tx -> open.deleteTag(tx, name).commit().toString());
         open.purgeDeletedBranches();
         return GraphUseCases.commit(deleted.text());
     }

@@ -7,22 +7,25 @@ import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
 import dev.hedgerow.dynamodb.TableRanges;
 import dev.hedgerow.fleet.Instance;
-import dev.hedgerow.fleet.Placement;
-import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpace;
-import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.machines.Inventory;
+import dev.hedgerow.machines.Machines;
+import dev.hedgerow.machines.Provider;
 import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
-import dev.hedgerow.service.job.ReplaceInstance;
+import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.cell.MachineLayers;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import java.lang.System.Logger.Level;
@@ -40,15 +43,16 @@ public final class ClusterUseCases {
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
-    private final ReplaceInstance replaceInstance;
+    private final Optional<Machines> machines;
 
     ClusterUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
-            ReplaceInstance replaceInstance) {
+            Optional<Provider> provider) {
+        this.machines =
+                provider.map(new MachineLayers(serviceDependencies, AccessTokens.TENANT)::open);
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
-        this.replaceInstance = replaceInstance;
     }
 
     private Cluster cluster() {
@@ -61,7 +65,8 @@ public final class ClusterUseCases {
     }
 
     /** The members of a cluster with its id. */
-    public record Members(String cluster, List<ClusterMember> members, Duration retention) {
+    public record Members(
+            String cluster, List<ClusterMember> members, Duration retention, int format) {
         public Members {
             members = List.copyOf(members);
         }
@@ -74,17 +79,33 @@ public final class ClusterUseCases {
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
     public Members members(Principal principal) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list the members of the cluster");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list the members of the cluster");
         return shown(cluster().members());
     }
 
     private Members shown(List<ClusterMember> members) {
-        return new Members(cluster().id(), members, cluster().retention());
+        return new Members(cluster().id(), members, cluster().retention(), cluster().format());
+    }
+
+    /** Ends a rolling upgrade. See {@link Cluster#upgrade}. */
+    public Members upgrade(Principal principal) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "upgrade the cluster");
+        cluster().upgrade();
+        LOG.log(Level.INFO, "format {0} activated by {1}", cluster().format(), principal.actor());
+        return shown(cluster().members());
+    }
+
+    /** See {@link Cluster#rotateKey}. */
+    public long rotateKey(Principal principal, String node) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "rotate keys of members");
+        long generation = cluster().rotateKey(new InstanceId(node));
+        LOG.log(Level.INFO, "key of {0} rotated by {1}", node, principal.actor());
+        return generation;
     }
 
     /** Sets how long old versions stay readable on all members. */
     public Members setRetention(Principal principal, int days) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change the retention");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the retention");
         if (days < 1 || days > RETENTION_DAYS_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -108,7 +129,6 @@ public final class ClusterUseCases {
 
     /** What moves to another group. */
     public sealed interface Keys {
-        record OfGraph(String nameOrId) implements Keys {}
 
         record OfTable(String name) implements Keys {}
 
@@ -123,16 +143,14 @@ public final class ClusterUseCases {
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
     public Ranges ranges(Principal principal) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list the ranges of the cluster");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list the ranges of the cluster");
         List<Store.Range> stored = store().ranges();
         List<TableRanges> tables =
                 stored.size() == 1
                         ? List.of()
                         : store().transact(tx -> TableRanges.list(tx.snapshot()));
         return new Ranges(
-                stored.stream()
-                        .map(range -> new Range(range, content(principal, range, tables)))
-                        .toList(),
+                stored.stream().map(range -> new Range(range, content(range, tables))).toList(),
                 cluster().groups());
     }
 
@@ -140,40 +158,27 @@ public final class ClusterUseCases {
         return serviceDependencies.store();
     }
 
-    private Optional<String> content(
-            Principal principal, Store.Range range, List<TableRanges> tables) {
+    private Optional<String> content(Store.Range range, List<TableRanges> tables) {
         if (range.group() == 0) {
             return Optional.empty();
         }
-        Optional<String> table =
-                tables.stream()
-                        .filter(each -> each.all().stream().anyMatch(range.keys()::intersects))
-                        .map(each -> "table " + each.name())
-                        .findFirst();
-        return table.or(() ->
-                serviceDependencies
-                        .graphs()
-                        .startingAt(range.keys())
-                        .filter(graph -> graph.tenant().equals(principal.tenant()))
-                        .map(graph -> "graph " + graph.name()));
+        return tables.stream()
+                .filter(each -> each.all().stream().anyMatch(range.keys()::intersects))
+                .map(each -> "table " + each.name())
+                .findFirst();
     }
 
     /** Splits keys from their range, and gives them to a group. See {@link Store#move}. */
     public Ranges move(Principal principal, Keys keys, int group) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "move ranges");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "move ranges");
         var _ = cluster();
-        store().move(find(principal, keys), group);
+        store().move(find(keys), group);
         LOG.log(Level.INFO, "{0} moved to group {1} by {2}", keys, group, principal.actor());
         return ranges(principal);
     }
 
-    private List<KeyRange> find(Principal principal, Keys keys) {
+    private List<KeyRange> find(Keys keys) {
         return switch (keys) {
-            case Keys.OfGraph(String graph) ->
-                    List.of(
-                            authorizer
-                                    .graph(principal, AccessLevel.ADMINISTER, "move ranges", graph)
-                                    .keys());
             case Keys.OfTable(String table) -> table(table).all();
             case Keys.OfSegment(String table, int segment, int segments) ->
                     List.of(table(table).segment(segment, segments));
@@ -199,7 +204,7 @@ public final class ClusterUseCases {
 
     /** Creates a token with which one node can join the cluster. */
     public CreatedToken createToken(Principal principal) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "let nodes join the cluster");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "let nodes join the cluster");
         Instant now = serviceDependencies.environment().clock().instant();
         String token = cluster().createToken();
         LOG.log(Level.INFO, "join token created by {0}", principal.actor());
@@ -215,7 +220,7 @@ public final class ClusterUseCases {
 
     /** Makes another member the leader of a group. */
     public Members transfer(Principal principal, int group, String node) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change the leader");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the leader");
         return shown(cluster().transfer(group, new InstanceId(node)));
     }
 
@@ -228,85 +233,98 @@ public final class ClusterUseCases {
      * @param at the timestamp of an earlier checksum, to compare with it
      */
     public MemberChecksum checksum(Principal principal, String node, Optional<CommitTimestamp> at) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "verify the members");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "verify the members");
         CommitTimestamp read = at.orElseGet(cluster()::now);
         return new MemberChecksum(node, read, cluster().checksum(new InstanceId(node), read));
     }
 
     /**
-     * Removes a member permanently, and starts the operation that moves its graphs.
+     * Removes a member permanently.
      *
      * @throws HedgerowException WRONG_STATE if the members that run would be no majority
      */
     public Members remove(Principal principal, String node) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "remove nodes");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "remove nodes");
         List<ClusterMember> left = cluster().remove(new InstanceId(node));
-        var _ =
-                replaceInstance.startForRemoved(
-                        new InstanceId(node), Origin.of(principal.actor(), principal.tenant()));
+        serviceDependencies.fleet().retire(new InstanceId(node));
         LOG.log(Level.INFO, "{0} removed from the cluster by {1}", node, principal.actor());
         return shown(left);
     }
 
-    /** A placement with the graph's name. */
-    public record NamedPlacement(String name, Placement placement) {}
-
     /**
      * A volume and its usage.
      *
-     * @param graphs the number of graphs on it with subgraphs, counted up to one page
-     * @param slots the maximum number of graphs; 0 if this node does not know the tier
+     * @param graphs the number of graphs on it with subgraphs
+     * @param slots the maximum number of graphs of its cell
      * @param space of its disk, as last reported
      */
     public record VolumeUsage(Volume volume, int graphs, int slots, Optional<VolumeSpace> space) {}
 
     /** The volume and its usage. */
     public VolumeUsage filled(Principal principal, Volume volume) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list volumes");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
         int graphs =
-                serviceDependencies
-                        .fleet()
-                        .graphsOn(volume.id(), Page.Request.first(1000))
-                        .items()
-                        .size();
-        int slots =
-                serviceDependencies.fleet().tier(volume.spec().tier()).map(Tier::slots).orElse(0);
+                volume.instance().isPresent()
+                        ? Math.toIntExact(serviceDependencies.graphs().count())
+                        : 0;
+        int slots = serviceDependencies.cells().link().topology().tier().slots();
         return new VolumeUsage(
                 volume, graphs, slots, serviceDependencies.fleet().space(volume.id()));
     }
 
     public Page<Instance> instances(Principal principal, Page.Request page) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list instances");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
         return serviceDependencies.fleet().instances(page);
     }
 
     public Page<Volume> volumes(Principal principal, Page.Request page) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list volumes");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
         return serviceDependencies.fleet().volumes(page);
     }
 
     /** The live volumes of an instance. */
     public List<Volume> volumesOf(Principal principal, InstanceId instance) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list volumes");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
         return serviceDependencies.fleet().volumesOf(instance).all();
     }
 
-    /** Starts the operation that moves the graphs of a lost instance, once for each outage. */
-    public void replaceLost(Instance lost) {
-        var _ = replaceInstance.startForLost(lost, Origin.of("fleet", AccessTokens.TENANT));
-    }
-
-    public NamedPlacement placement(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "locate a graph", graph);
-        return new NamedPlacement(
-                open.entry().name(), serviceDependencies.fleet().locate(open.id()));
-    }
-
     public Optional<Operation> lastOperation(Principal principal, Target target) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list instances");
+        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
         return serviceDependencies
                 .operations()
                 .latest(target)
                 .filter(each -> each.origin().tenant().equals(principal.tenant()));
+    }
+
+    /** The operations of the provider, for the runner. */
+    public List<OperationType<?>> operationTypes() {
+        return machines.map(Machines::operationTypes).orElse(List.of());
+    }
+
+    /** What the provider has; nothing without one. Runs in the control cell. */
+    public Inventory inventory(Principal principal) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
+        return machines.map(Machines::inventory)
+                .orElseGet(() -> new Inventory("none", List.of(), List.of(), List.of(), List.of()));
+    }
+
+    /** Starts a change of an instance or a volume. Runs in the control cell. */
+    public OperationId start(Principal principal, Machines.Change change, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change instances and volumes");
+        Machines provided =
+                machines.orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.WRONG_STATE,
+                                "This fleet has no provider of volumes: start the nodes of its control cell with --provider"));
+        Inventory known = provided.inventory();
+        var origin = Origin.of(principal.actor(), principal.tenant());
+        var once = new IdempotentExecutor(store(), serviceDependencies.environment());
+        return new OperationId(
+                once.execute(
+                                principal,
+                                key,
+                                change.toString(),
+                                tx -> provided.start(tx, change, known, origin).value())
+                        .text());
     }
 }

@@ -164,7 +164,12 @@ public final class CypherUseCases {
      *
      * @param name as the session calls it
      */
-    public record Database(String name, Graph graph, ViewAddress at) {}
+    public record Database(String name, Graph graph, ViewAddress at) implements Location {
+        @Override
+        public GraphId id() {
+            return graph.id();
+        }
+    }
 
     /**
      * Resolves the database of a session. Its name is an address: {@code graph}, {@code
@@ -176,10 +181,22 @@ public final class CypherUseCases {
      *
      * @throws HedgerowException GRAPH_NOT_FOUND; INVALID_REQUEST for a name that is no address
      */
-    public Database database(Principal principal, String user, Optional<String> name) {
-        Database found = databases.resolve(principal, user, name);
-        return new Database(found.name(), found.graph(), past(found.graph(), found.at()));
+    public Location locate(Principal principal, String user, Optional<String> name) {
+        Location location = databases.locate(principal, user, name);
+        return location instanceof Database found
+                ? new Database(found.name(), found.graph(), past(found.graph(), found.at()))
+                : location;
     }
+
+    /** Where a database is served. */
+    public sealed interface Location {
+        String name();
+
+        GraphId id();
+    }
+
+    /** A database in another cell. */
+    public record Elsewhere(String name, GraphId id, int cell) implements Location {}
 
     /**
      * The settings of a transaction.
@@ -300,7 +317,7 @@ public final class CypherUseCases {
     public List<RunningQuery> running(Principal principal) {
         authorizer.check(principal, AccessLevel.READ, "list queries");
         return queries.running().list(principal.tenant()).stream()
-                .filter(query -> principal.scope().includes(query.graph()))
+                .filter(query -> authorizer.includes(principal, query.graph()))
                 .toList();
     }
 
@@ -308,7 +325,7 @@ public final class CypherUseCases {
     public List<SlowQueryLog.SlowQuery> slow(Principal principal, SlowQueryLog.Order order) {
         authorizer.check(principal, AccessLevel.READ, "list queries");
         return queries.slow().list(principal.tenant(), order).stream()
-                .filter(query -> principal.scope().includes(query.graph()))
+                .filter(query -> authorizer.includes(principal, query.graph()))
                 .toList();
     }
 

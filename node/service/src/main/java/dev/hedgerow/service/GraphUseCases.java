@@ -1,9 +1,8 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.fleet.AllocateRequest;
-import dev.hedgerow.fleet.Owner;
-import dev.hedgerow.fleet.PlacementState;
-import dev.hedgerow.fleet.Tier;
+import dev.hedgerow.cells.CatalogChanges;
+import dev.hedgerow.cells.Placement;
+import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
@@ -23,12 +22,13 @@ import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Releases;
-import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
-import dev.hedgerow.service.access.GraphQuota;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.archive.Hibernation;
 import dev.hedgerow.service.automation.RequestOperation;
+import dev.hedgerow.service.cell.GraphCreation;
+import dev.hedgerow.service.cell.LocalCatalog;
 import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.review.ReviewStore;
@@ -42,9 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Creates, lists, renames and deletes graphs. */
@@ -53,16 +52,15 @@ public final class GraphUseCases {
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final GraphDeletion deletion;
-    private final GraphQuota quota;
+    private final GraphCreation creation;
     private final RankedGraphs ranking;
 
     GraphUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            GraphDeletion deletion,
-            Quotas quotas) {
-        this.quota = new GraphQuota(serviceDependencies.graphs(), quotas);
+            GraphDeletion deletion) {
+        this.creation = new GraphCreation(serviceDependencies, authorizer, idempotentExecutor);
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
@@ -87,91 +85,34 @@ public final class GraphUseCases {
             CommitTimestamp head,
             Map<String, Long> counts,
             Freshness freshness,
-            Optional<Operation> lastOperation) {}
+            Optional<Operation> lastOperation,
+            boolean isHibernated) {}
 
     /**
-     * Creates a graph and its placement in one transaction.
+     * Creates a graph in this cell.
      *
      * @param source the name of the schema's file, for messages
+     * @throws HedgerowException NO_CAPACITY if this cell does not meet the requirements, or takes
+     *     no graphs
      */
     public Summary create(
-            Principal principal, String name, String schema, String source, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
-
-        var request = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
-        return summary(
-                create(
-                        principal,
-                        key,
-                        "create graph %s\n%s".formatted(name, schema),
-                        tx -> serviceDependencies.graphs().create(tx, request)));
-    }
-
-    /** Registers a graph within the quota, with its placement. */
-    private Graph create(
-            Principal principal,
-            Optional<String> key,
-            String act,
-            Function<Transaction, GraphId> register) {
-        authorizer.checkStorage(principal);
-        var owner = new Owner(principal.tenant(), principal.actor());
-        var result =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        act,
-                        tx -> {
-                            quota.check(tx, principal.tenant(), principal.actor());
-                            GraphId id = register.apply(tx);
-                            var _ =
-                                    serviceDependencies
-                                            .fleet()
-                                            .allocate(
-                                                    tx,
-                                                    AllocateRequest.of(owner, id, Tier.STANDARD));
-                            activate(tx, id);
-                            return id.value();
-                        });
-        return serviceDependencies.graphs().open(new GraphId(result.text()));
-    }
-
-    /**
-     * The same for staged rows. What would refuse them at the end is checked before they are
-     * written.
-     */
-    private Graph create(
             Principal principal,
             String name,
-            Optional<String> key,
-            String act,
-            Optional<GraphId> forked,
-            Supplier<Graphs.Staged> stage) {
-        Graphs graphs = serviceDependencies.graphs();
-        Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
-        if (earlier.isPresent()) {
-            return graphs.open(new GraphId(earlier.get()));
-        }
-        serviceDependencies
-                .store()
-                .transact(tx -> {
-                    authorizer.checkStorage(principal);
-                    graphs.requireFree(tx, principal.tenant(), name);
-                    quota.check(tx, principal.tenant(), principal.actor());
-                    return name;
-                });
-        try (Graphs.Staged staged = serviceDependencies.charged(principal, stage)) {
-            return create(
-                    principal,
-                    key,
-                    act,
-                    tx -> {
-                        GraphId id =
-                                graphs.publish(
-                                        tx, staged, principal.tenant(), name, principal.actor());
-                        forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
-                        return id;
-                    });
-        }
+            String schema,
+            String source,
+            Requirements wanted,
+            Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        var graph = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
+        var request =
+                new GraphCreation.Request(
+                        principal,
+                        name,
+                        wanted,
+                        key,
+                        "create graph %s %s\n%s".formatted(name, wanted, schema));
+        return summary(
+                creation.create(request, tx -> serviceDependencies.graphs().create(tx, graph)));
     }
 
     /** A request to copy a view of a graph as a new graph. */
@@ -194,7 +135,7 @@ public final class GraphUseCases {
                         fork.name(),
                         Optional.of(source.id()),
                         operation ->
-                                create(
+                                creation.publish(
                                         principal,
                                         fork.name(),
                                         fork.key(),
@@ -245,7 +186,7 @@ public final class GraphUseCases {
                         name,
                         Optional.empty(),
                         operation ->
-                                create(
+                                creation.publish(
                                         principal,
                                         name,
                                         key,
@@ -259,16 +200,9 @@ public final class GraphUseCases {
                                                                 attachments()))));
     }
 
-    private static List<Graphs.Attachment> attachments() {
+    static List<Graphs.Attachment> attachments() {
         return Stream.concat(ReviewStore.attachments().stream(), Releases.attachments().stream())
                 .toList();
-    }
-
-    /** Activates the placement at once, because the content of a graph is in the store. */
-    private void activate(Transaction tx, GraphId graph) {
-        for (PlacementState next : List.of(PlacementState.CREATING, PlacementState.ACTIVE)) {
-            var _ = serviceDependencies.fleet().advance(tx, graph, next);
-        }
     }
 
     /**
@@ -282,11 +216,18 @@ public final class GraphUseCases {
         var matching = new GraphPattern(pattern);
         return principal
                 .scope()
-                .graphs()
+                .onlyIds()
                 .map(ids -> named(principal, matching, ids, after.orElse(""), limit))
                 .orElseGet(() ->
-                        matching.find(
-                                serviceDependencies.graphs(), principal.tenant(), after, limit));
+                        matching.scan(
+                                        serviceDependencies.graphs(),
+                                        principal.tenant(),
+                                        after,
+                                        limit)
+                                .filter(entry ->
+                                        principal.scope().includes(entry.id(), entry.name()))
+                                .limit(limit)
+                                .toList());
     }
 
     /** The graphs of the ids that still exist, with their names. */
@@ -331,7 +272,7 @@ public final class GraphUseCases {
         var matching = new GraphPattern(pattern);
         List<RankedGraphs.Rank> all =
                 ranking.of(principal.tenant()).stream()
-                        .filter(rank -> principal.scope().includes(rank.id()))
+                        .filter(rank -> principal.scope().includes(rank.id(), rank.name()))
                         .filter(rank -> matching.matches(rank.name()))
                         .sorted(RankedGraphs.comparator(order))
                         .skip(from)
@@ -345,9 +286,9 @@ public final class GraphUseCases {
     /** Empty for a graph that was deleted. */
     private Optional<Summary> summary(GraphId id) {
         try {
-            return Optional.of(summary(serviceDependencies.graphs().open(id)));
+            return Optional.of(summary(serviceDependencies.graphs().entry(id)));
         } catch (HedgerowException e) {
-            if (e.failure() == Failure.GRAPH_NOT_FOUND) {
+            if (e.failure() == Failure.GRAPH_NOT_FOUND || e.failure() == Failure.MOVED) {
                 return Optional.empty();
             }
             throw e;
@@ -355,32 +296,51 @@ public final class GraphUseCases {
     }
 
     public Summary show(Principal principal, String graph) {
-        return summary(authorizer.graph(principal, AccessLevel.READ, "read a graph", graph));
+        return summary(authorizer.entry(principal, AccessLevel.READ, "read a graph", graph));
     }
 
     private Summary summary(Graph graph) {
-        Map<String, Long> counts;
-        CommitTimestamp head;
-        int version;
+        return summary(graph.entry());
+    }
+
+    private Summary summary(CatalogEntry entry) {
+        Optional<Hibernation.Outline> stored = Optional.empty();
+        Hibernation.Outline outline;
+        try {
+            outline = outline(entry);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.MOVED) {
+                throw e;
+            }
+            stored =
+                    serviceDependencies.store().transact(tx -> Hibernation.outline(tx, entry.id()));
+            outline = stored.orElseGet(() -> outline(entry));
+        }
+        Optional<Operation> last =
+                serviceDependencies.operations().latest(Target.shared("graph", entry.id().value()));
+        return new Summary(
+                entry,
+                outline.schemaVersion(),
+                outline.head(),
+                outline.counts(),
+                outline.freshness(),
+                last,
+                stored.isPresent());
+    }
+
+    Hibernation.Outline outline(CatalogEntry entry) {
+        Graph graph = serviceDependencies.graphs().peek(entry);
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
-            head = view.commit();
-            version = view.schema().version();
-            counts =
+            return new Hibernation.Outline(
+                    view.schema().version(),
+                    view.commit(),
                     TypeCounts.of(
                             serviceDependencies.queries().releases(),
                             graph,
                             ViewAddress.MAIN,
-                            view);
+                            view),
+                    serviceDependencies.queries().freshness(graph, Branch.MAIN));
         }
-        Optional<Operation> last =
-                serviceDependencies.operations().latest(Target.shared("graph", graph.id().value()));
-        return new Summary(
-                graph.entry(),
-                version,
-                head,
-                counts,
-                serviceDependencies.queries().freshness(graph, Branch.MAIN),
-                last);
     }
 
     /**
@@ -390,16 +350,27 @@ public final class GraphUseCases {
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
         String what = "delete a graph";
         authorizer.checkErasure(principal, what);
-        Function<Transaction, String> delete =
-                tx ->
-                        deletion.delete(
-                                        tx,
-                                        authorizer.graph(
-                                                tx, principal, AccessLevel.ADMINISTER, what, graph),
-                                        principal)
-                                .value();
-        return new OperationId(
-                idempotentExecutor.execute(principal, key, "delete graph " + graph, delete).text());
+        BiFunction<Transaction, CatalogChanges.Change, String> delete =
+                (tx, change) -> {
+                    CatalogEntry entry =
+                            authorizer.graph(tx, principal, AccessLevel.ADMINISTER, what, graph);
+                    change.record(
+                            tx, LocalCatalog.intent(entry, entry.name(), Placement.State.DELETED));
+                    return deletion.delete(tx, entry, principal).value();
+                };
+        return new OperationId(change(principal, key, "delete graph " + graph, delete));
+    }
+
+    private String change(
+            Principal principal,
+            Optional<String> key,
+            String act,
+            BiFunction<Transaction, CatalogChanges.Change, String> work) {
+        try (var change = serviceDependencies.cells().catalog().begin()) {
+            return idempotentExecutor
+                    .execute(principal, key, act, tx -> work.apply(tx, change))
+                    .text();
+        }
     }
 
     /**
@@ -412,15 +383,19 @@ public final class GraphUseCases {
     public Summary undelete(
             Principal principal, String graph, Optional<String> name, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
-        Function<Transaction, String> undelete =
-                tx -> {
+        BiFunction<Transaction, CatalogChanges.Change, String> undelete =
+                (tx, change) -> {
                     CatalogEntry entry = deletion.require(tx.snapshot(), principal, graph);
-                    quota.check(tx, entry.tenant(), entry.actor());
+
                     deletion.undelete(tx, entry, name.orElse(entry.name()));
+                    change.record(
+                            tx,
+                            LocalCatalog.intent(
+                                    entry, name.orElse(entry.name()), Placement.State.ACTIVE));
                     return entry.id().value();
                 };
         String act = "undelete graph %s\n%s".formatted(graph, name);
-        return show(principal, idempotentExecutor.execute(principal, key, act, undelete).text());
+        return show(principal, change(principal, key, act, undelete));
     }
 
     /**
@@ -431,14 +406,14 @@ public final class GraphUseCases {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
         GraphId id = created.entry().id();
         var _ =
-                idempotentExecutor.execute(
+                change(
                         principal,
                         Optional.empty(),
                         "discard graph " + id,
-                        tx -> {
+                        (tx, change) -> {
                             Graph graph = serviceDependencies.graphs().open(id);
                             return graph.head(Branch.MAIN).equals(created.head())
-                                    ? deletion.discard(tx, graph.entry(), principal).value()
+                                    ? deletion.discard(tx, change, graph.entry(), principal).value()
                                     : "";
                         });
     }
@@ -449,35 +424,34 @@ public final class GraphUseCases {
      */
     public Summary rename(Principal principal, String graph, String name, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "rename a graph");
-        IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "rename graph %s\n%s".formatted(graph, name),
-                        tx -> {
-                            GraphId id =
-                                    authorizer
-                                            .graph(
-                                                    tx,
-                                                    principal,
-                                                    AccessLevel.WRITE,
-                                                    "rename a graph",
-                                                    graph)
-                                            .id();
-                            if (serviceDependencies.graphs().open(id).hasProtectedBranch(tx)) {
-                                authorizer.check(
-                                        principal,
-                                        AccessLevel.ADMINISTER,
-                                        "rename a graph with a protected branch");
-                            }
-                            return serviceDependencies.graphs().rename(tx, id, name).id().value();
-                        });
-        return summary(serviceDependencies.graphs().open(new GraphId(idempotentResult.text())));
+        BiFunction<Transaction, CatalogChanges.Change, String> rename =
+                (tx, change) -> {
+                    GraphId id =
+                            authorizer
+                                    .graph(
+                                            tx,
+                                            principal,
+                                            AccessLevel.WRITE,
+                                            "rename a graph",
+                                            graph)
+                                    .id();
+                    if (serviceDependencies.graphs().open(id).hasProtectedBranch(tx)) {
+                        authorizer.check(
+                                principal,
+                                AccessLevel.ADMINISTER,
+                                "rename a graph with a protected branch");
+                    }
+                    CatalogEntry renamed = serviceDependencies.graphs().rename(tx, id, name);
+                    change.record(tx, LocalCatalog.intent(renamed, name, Placement.State.ACTIVE));
+                    return id.value();
+                };
+        String id = change(principal, key, "rename graph %s\n%s".formatted(graph, name), rename);
+        return summary(serviceDependencies.graphs().open(new GraphId(id)));
     }
 
     /** The graph's catalog entry. */
     public CatalogEntry entry(Principal principal, String graph) {
-        return authorizer.graph(principal, AccessLevel.READ, "read a graph", graph).entry();
+        return authorizer.entry(principal, AccessLevel.READ, "read a graph", graph);
     }
 
     /** Parses a commit id of a request. */

@@ -86,7 +86,7 @@ public final class KeyUseCases {
      * secret.
      */
     public KeyDetails create(Principal principal, KeyRequest requested, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "create access keys");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "create access keys");
         TableKey made = checked(principal, requested);
         String secret = keys.newSecret();
         IdempotentExecutor.IdempotentResult idempotentResult =
@@ -162,13 +162,13 @@ public final class KeyUseCases {
 
     /** The keys after the id, oldest first. */
     public List<TableKey> list(Principal principal, Optional<String> after, int limit) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list access keys");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "list access keys");
         return keys.list(after, limit);
     }
 
     /** Revokes the key and returns its name. The next request with it is refused. */
     public String revoke(Principal principal, String id, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "revoke access keys");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "revoke access keys");
         String name = removed(principal, id, key);
         LOG.log(Level.INFO, "access key {0} of {1} revoked by {2}", id, name, principal.actor());
         return name;

@@ -18,6 +18,8 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.archive.GraphBackup;
+import dev.hedgerow.service.archive.HibernateGraph;
 import dev.hedgerow.service.automation.RequestOperation;
 import dev.hedgerow.service.export.ExportGraph;
 import dev.hedgerow.service.job.ApplySchema;
@@ -153,7 +155,7 @@ public final class OperationUseCases {
      * Whether the operation belongs to the caller's tenant, and all its targets are in the caller's
      * scope.
      */
-    private static boolean isFor(Principal principal, Operation operation) {
+    private boolean isFor(Principal principal, Operation operation) {
         // tables have no tenant: their operations count as those of the node's own
         String tenant =
                 operation.targets().getFirst().kind().equals("table")
@@ -168,7 +170,9 @@ public final class OperationUseCases {
                         .map(target -> new GraphId(target.id()))
                         .toList();
         return principal.scope().graphs().isEmpty()
-                || (!graphs.isEmpty() && graphs.stream().allMatch(principal.scope()::includes));
+                || (!graphs.isEmpty()
+                        && graphs.stream()
+                                .allMatch(graphId -> authorizer.includes(principal, graphId)));
     }
 
     /** Cancels an operation. This needs the same right as starting it. */
@@ -232,7 +236,13 @@ public final class OperationUseCases {
         } else if (List.of(ApplySchemaToGraphs.KIND, RequestOperation.FORK)
                 .contains(operation.kind())) {
             authorizer.checkTenant(principal, AccessLevel.WRITE, action);
-        } else if (List.of(RemoveGraph.KIND, Erase.KIND, CompactGraph.KIND, ExportGraph.KIND)
+        } else if (List.of(
+                        RemoveGraph.KIND,
+                        Erase.KIND,
+                        CompactGraph.KIND,
+                        ExportGraph.KIND,
+                        HibernateGraph.KIND,
+                        GraphBackup.KIND)
                 .contains(operation.kind())) {
             authorizer.check(principal, AccessLevel.ADMINISTER, action);
         } else {

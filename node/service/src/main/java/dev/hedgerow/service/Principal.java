@@ -2,7 +2,9 @@ package dev.hedgerow.service;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.service.search.GraphPattern;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -31,6 +33,7 @@ public record Principal(
      * The part of a tenant that a token can access.
      *
      * @param graphs the accessible graphs; none for an empty set, all of the tenant if absent
+     * @param patterns for the names of further graphs, which need not exist yet
      * @param branches the prefix of the branches that it can write to; none for an empty text, all
      *     if absent
      * @param queries the names of stored queries; if present, the token can run these and do
@@ -38,6 +41,7 @@ public record Principal(
      */
     public record Scope(
             Optional<NavigableSet<GraphId>> graphs,
+            List<String> patterns,
             Optional<String> branches,
             Optional<NavigableSet<String>> queries) {
         /** The maximum number of graphs in the scope of one token. */
@@ -45,15 +49,23 @@ public record Principal(
 
         /** The complete tenant. */
         public static final Scope TENANT =
-                new Scope(Optional.empty(), Optional.empty(), Optional.empty());
+                new Scope(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
         public Scope {
             graphs = graphs.map(TreeSet::new);
             queries = queries.map(TreeSet::new);
         }
 
-        public boolean includes(GraphId graph) {
-            return graphs.isEmpty() || graphs.get().contains(graph);
+        public boolean includes(GraphId graph, String name) {
+            return graphs.isEmpty()
+                    || graphs.get().contains(graph)
+                    || patterns.stream()
+                            .anyMatch(pattern -> new GraphPattern(pattern).matches(name));
+        }
+
+        /** All accessible graphs, if they are a fixed set. */
+        public Optional<NavigableSet<GraphId>> onlyIds() {
+            return graphs.filter(_ -> patterns.isEmpty());
         }
 
         public boolean includesBranch(String branch) {
@@ -69,8 +81,10 @@ public record Principal(
         /** What a scope that is not {@link #isWhole whole} allows, to follow "restricted to". */
         public String restriction() {
             var limits = new ArrayList<String>();
-            graphs.ifPresent(
-                    some -> limits.add(some.size() == 1 ? "1 graph" : some.size() + " graphs"));
+            patterns.forEach(pattern -> limits.add("the graphs " + pattern));
+            graphs.filter(some -> !some.isEmpty() || patterns.isEmpty())
+                    .ifPresent(some ->
+                            limits.add(some.size() == 1 ? "1 graph" : some.size() + " graphs"));
             branches.ifPresent(prefix ->
                     limits.add(
                             prefix.isEmpty()
@@ -91,6 +105,7 @@ public record Principal(
                                     })
                             .orElse("all graphs");
             return which
+                    + (patterns.isEmpty() ? "" : ", patterns " + patterns)
                     + branches.map(Scope::writable).orElse("")
                     + queries.map(names -> ", only %d stored queries".formatted(names.size()))
                             .orElse("");

@@ -153,7 +153,10 @@ public final class ReleaseUseCases {
                                 branch,
                                 action,
                                 commit.map(CommitTimestamp::toString).orElse(""));
-        if (idempotentExecutor.previousResult(principal, options.key(), act).isEmpty()) {
+        if (idempotentExecutor
+                .of(open.id())
+                .previousResult(principal, options.key(), act)
+                .isEmpty()) {
             var change = new Change(branch, action, commit, Checks.reason(options.reason()));
             var _ =
                     RequestOperation.run(
@@ -217,24 +220,28 @@ public final class ReleaseUseCases {
         // the last moment at which a cancellation counts
         operation.progress(0);
         var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        act,
-                        tx -> {
-                            switch (change.action()) {
-                                case PROMOTE ->
-                                        releases.promote(
-                                                tx,
-                                                graph,
-                                                branch,
-                                                version.orElseThrow(),
-                                                claim,
-                                                actor);
-                                case ROLLBACK -> releases.rollback(tx, graph, branch, claim, actor);
-                                case FOLLOW -> releases.follow(tx, graph.id(), branch, claim);
-                            }
-                            return branch;
-                        });
+                idempotentExecutor
+                        .of(graph.id())
+                        .execute(
+                                principal,
+                                key,
+                                act,
+                                tx -> {
+                                    switch (change.action()) {
+                                        case PROMOTE ->
+                                                releases.promote(
+                                                        tx,
+                                                        graph,
+                                                        branch,
+                                                        version.orElseThrow(),
+                                                        claim,
+                                                        actor);
+                                        case ROLLBACK ->
+                                                releases.rollback(tx, graph, branch, claim, actor);
+                                        case FOLLOW ->
+                                                releases.follow(tx, graph.id(), branch, claim);
+                                    }
+                                    return branch;
+                                });
     }
 }

@@ -43,7 +43,7 @@ public final class ReviewUseCases {
 
     private final ServiceDependencies parts;
     private final Authorizer authorizer;
-    private final IdempotentExecutor idempotentExecutor;
+    private final IdempotentExecutor once;
     private final Ids ids;
     private final Events events;
     private final ReviewEffects effects;
@@ -51,11 +51,11 @@ public final class ReviewUseCases {
     ReviewUseCases(
             ServiceDependencies parts,
             Authorizer authorizer,
-            IdempotentExecutor idempotentExecutor,
+            IdempotentExecutor once,
             Checks checks) {
         this.parts = parts;
         this.authorizer = authorizer;
-        this.idempotentExecutor = idempotentExecutor;
+        this.once = once;
         this.events = parts.events();
         this.ids = new Ids(parts.environment());
         this.effects = new ReviewEffects(parts.queries(), checks);
@@ -210,7 +210,7 @@ public final class ReviewUseCases {
                         Optional.empty());
         String act = "review %s %s".formatted(open.id(), request);
         String id =
-                idempotentExecutor
+                once.of(open.id())
                         .execute(
                                 principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
                         .text();
@@ -433,31 +433,28 @@ public final class ReviewUseCases {
             Action action,
             BiFunction<Transaction, Changed, Review> change) {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, action.name(), graph);
-        var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        action.key(),
-                        "%s %s %s %s".formatted(action.name(), open.id(), id, action.arguments()),
-                        tx -> {
-                            Review review =
-                                    ReviewStore.find(tx, open.id(), id)
-                                            .orElseThrow(() -> missing(open, id));
-                            var _ = requireOpen(review);
-                            boolean own =
-                                    action.name().startsWith("close")
-                                            && open.findBranch(tx, review.from())
-                                                    .filter(from ->
-                                                            Authorizer.mayWrite(principal, from))
-                                                    .isPresent();
-                            if (!own) {
-                                var _ =
-                                        authorizer.branch(
-                                                principal, action.name(), graph, review.into());
-                            }
-                            var changed = new Changed(open.id(), review);
-                            ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
-                            return id;
-                        });
+        var keys = once.of(open.id());
+        keys.execute(
+                principal,
+                action.key(),
+                "%s %s %s %s".formatted(action.name(), open.id(), id, action.arguments()),
+                tx -> {
+                    Review review =
+                            ReviewStore.find(tx, open.id(), id)
+                                    .orElseThrow(() -> missing(open, id));
+                    var _ = requireOpen(review);
+                    boolean own =
+                            action.name().startsWith("close")
+                                    && open.findBranch(tx, review.from())
+                                            .filter(from -> Authorizer.mayWrite(principal, from))
+                                            .isPresent();
+                    if (!own) {
+                        var _ = authorizer.branch(principal, action.name(), graph, review.into());
+                    }
+                    var changed = new Changed(open.id(), review);
+                    ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
+                    return id;
+                });
         return new ReviewDetails(open, find(open, id));
     }
 

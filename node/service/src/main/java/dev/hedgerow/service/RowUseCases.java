@@ -1,6 +1,7 @@
 package dev.hedgerow.service;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.Branch;

@@ -20,11 +20,11 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
+import dev.hedgerow.service.cell.FleetMigration;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.review.GraphQueries;
-import dev.hedgerow.service.search.GraphPattern;
 import dev.hedgerow.service.search.TypeCounts;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -300,8 +300,9 @@ public final class SchemaUseCases {
         authorizer.checkBranch(principal, CHANGE_MANY, Branch.MAIN);
         var _ = Schemas.parse(file, text);
         String tenant = principal.tenant();
-        var graphs = serviceDependencies.graphs();
-        if (new GraphPattern(pattern).find(graphs, tenant, Optional.empty(), 1).isEmpty()) {
+        if (FleetMigration.matching(serviceDependencies.cells().directory(), tenant, pattern)
+                .findAny()
+                .isEmpty()) {
             throw HedgerowException.of(
                     Failure.GRAPH_NOT_FOUND, "No graph matches '%s'".formatted(pattern));
         }
@@ -348,11 +349,13 @@ public final class SchemaUseCases {
                                 requested.branch(),
                                 requested.text());
         IdempotentExecutor.IdempotentResult idempotentResult =
-                idempotentExecutor.execute(
-                        principal,
-                        requested.key(),
-                        act,
-                        tx -> text(begin(tx, principal, open, requested)));
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                requested.key(),
+                                act,
+                                tx -> text(begin(tx, principal, open, requested)));
         return begun(open, requested, idempotentResult.text());
     }
 

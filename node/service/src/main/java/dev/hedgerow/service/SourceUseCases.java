@@ -208,6 +208,9 @@ public final class SourceUseCases {
     public Proposal plan(Principal principal, Upstream upstream) {
         // tables and the operator's directories belong to no graph
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "add a source");
+        if (SourceContext.isTable(upstream.address())) {
+            authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "follow a table");
+        }
         return planner.plan(principal, upstream);
     }
 
@@ -240,27 +243,28 @@ public final class SourceUseCases {
                                 id,
                                 HexFormat.of().formatHex(Digests.sha256(upstream + " " + policy)));
         var _ =
-                once.execute(
-                        principal,
-                        key,
-                        act,
-                        tx -> {
-                            var _ =
-                                    authorizer.graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.ADMINISTER,
-                                            "add a source",
-                                            id);
-                            var _ =
-                                    parts.operations()
-                                            .cancelAll(
+                once.of(new GraphId(id))
+                        .execute(
+                                principal,
+                                key,
+                                act,
+                                tx -> {
+                                    var _ =
+                                            authorizer.graph(
                                                     tx,
-                                                    RefreshSource.target(id),
-                                                    principal.actor());
-                            addition.store(tx);
-                            return id;
-                        });
+                                                    principal,
+                                                    AccessLevel.ADMINISTER,
+                                                    "add a source",
+                                                    id);
+                                    var _ =
+                                            parts.operations()
+                                                    .cancelAll(
+                                                            tx,
+                                                            RefreshSource.target(id),
+                                                            principal.actor());
+                                    addition.store(tx);
+                                    return id;
+                                });
         return show(principal, id);
     }
 
@@ -287,7 +291,7 @@ public final class SourceUseCases {
                 only.orElseGet(() -> SourceStore.SETTINGS.all(now).keySet()).stream()
                         .filter(id -> SourceStore.SETTINGS.find(now, id).isPresent())
                         .map(GraphId::new)
-                        .filter(principal.scope()::includes)
+                        .filter(graphId -> authorizer.includes(principal, graphId))
                         .map(id -> parts.graphs().entry(now, id))
                         .filter(each ->
                                 each.tenant().equals(principal.tenant())
@@ -367,14 +371,15 @@ public final class SourceUseCases {
                         .id()
                         .value();
         var _ =
-                once.execute(
-                        principal,
-                        key,
-                        "%s source %s".formatted(action, id),
-                        tx -> {
-                            act(tx, principal, id, action);
-                            return id;
-                        });
+                once.of(new GraphId(id))
+                        .execute(
+                                principal,
+                                key,
+                                "%s source %s".formatted(action, id),
+                                tx -> {
+                                    act(tx, principal, id, action);
+                                    return id;
+                                });
         return show(principal, id);
     }
 

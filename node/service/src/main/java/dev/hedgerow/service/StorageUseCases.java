@@ -1,5 +1,6 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -23,7 +24,7 @@ import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.service.retention.Erase;
 import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.service.retention.GraphSizes;
-import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -110,14 +111,19 @@ public final class StorageUseCases {
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
         authorizer.checkErasure(principal, "change a retention");
         var _ =
-                idempotentExecutor.execute(
-                        principal,
-                        key,
-                        "retain %s\n%s".formatted(open.id(), retention),
-                        tx -> {
-                            scope(tx, open).retain(tx, retention);
-                            return "";
-                        });
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "retain %s\n%s".formatted(open.id(), retention),
+                                tx -> {
+                                    // conflicts with a move and a hibernation
+                                    var _ = serviceDependencies.graphs().entry(tx, open.id());
+                                    var _ = open.findBranch(tx, Branch.MAIN);
+                                    scope(tx, open).retain(tx, retention);
+                                    return "";
+                                });
         return show(principal, open.id().value());
     }
 
@@ -171,6 +177,8 @@ public final class StorageUseCases {
     /** Starts to erase a node with its edges from every commit and every file. */
     public OperationId erase(
             Principal principal, String graph, EntityKey.NodeKey node, Optional<String> key) {
+        // wakes it
+        var _ = authorizer.graph(principal, AccessLevel.ADMINISTER, "erase a node", graph);
         return start(
                 principal,
                 "erase a node",
@@ -203,32 +211,34 @@ public final class StorageUseCases {
      */
     public OperationId purge(Principal principal, String graph, Optional<String> key) {
         authorizer.checkErasure(principal, "purge a graph");
-        return start(
-                principal,
-                "purge a graph",
-                key,
-                "purge graph " + graph,
-                (tx, origin) -> {
-                    Optional<CatalogEntry> deleted =
-                            serviceDependencies
-                                            .graphs()
-                                            .find(tx, principal.tenant(), graph)
-                                            .isPresent()
-                                    ? Optional.empty()
-                                    : deletion.find(tx.snapshot(), principal, graph);
-                    CatalogEntry entry =
-                            deleted.orElseGet(() ->
-                                    authorizer.graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.ADMINISTER,
-                                            "purge a graph",
-                                            graph));
-                    if (deleted.isEmpty()) {
-                        deletion.deleteNow(tx, entry, principal.actor());
-                    }
-                    return deletion.purge(tx, entry, origin);
-                });
+        try (var change = serviceDependencies.cells().catalog().begin()) {
+            return start(
+                    principal,
+                    "purge a graph",
+                    key,
+                    "purge graph " + graph,
+                    (tx, origin) -> {
+                        Optional<CatalogEntry> deleted =
+                                serviceDependencies
+                                                .graphs()
+                                                .find(tx, principal.tenant(), graph)
+                                                .isPresent()
+                                        ? Optional.empty()
+                                        : deletion.find(tx.snapshot(), principal, graph);
+                        CatalogEntry entry =
+                                deleted.orElseGet(() ->
+                                        authorizer.graph(
+                                                tx,
+                                                principal,
+                                                AccessLevel.ADMINISTER,
+                                                "purge a graph",
+                                                graph));
+                        if (deleted.isEmpty()) {
+                            deletion.deleteNow(tx, entry, principal.actor());
+                        }
+                        return deletion.purge(tx, change, entry, origin);
+                    });
+        }
     }
 
     private OperationId start(
@@ -290,7 +300,7 @@ public final class StorageUseCases {
      */
     public CreatedBackup backup(
             Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "back up the node");
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up the node");
         String act = "backup " + folder;
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
         if (earlier.isPresent()) {

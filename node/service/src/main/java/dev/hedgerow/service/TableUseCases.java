@@ -89,7 +89,7 @@ public final class TableUseCases {
      * @throws HedgerowException FORBIDDEN
      */
     public void checkRight(Principal principal, String operation) {
-        authorizer.checkTenant(principal, TableActions.needed(operation), "use " + operation);
+        authorizer.checkOperator(principal, TableActions.needed(operation), "use " + operation);
     }
 
     private void keep(Principal principal, Optional<String> key, String act, String answer) {

@@ -1,6 +1,6 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.cells.Placement;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,15 +10,23 @@ import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.access.IdempotentExecutor;
 import dev.hedgerow.service.review.GraphQueries;
+import dev.hedgerow.service.search.GraphPattern;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates, lists and revokes access tokens. */
 public final class TokenUseCases {
@@ -26,19 +34,28 @@ public final class TokenUseCases {
     public static final Duration VALID_MAX = Duration.ofDays(3650);
 
     private static final int NAME_MAX = 128;
-    private static final String LOOK = "read a graph";
+    private static final int TENANTS_MAX = 100_000;
+    private static final Subspace SERVICE = new Subspace(20, "service");
+
+    /** The operator, and the tenants under which the node runs its own operations. */
+    private static final Set<String> RESERVED =
+            Set.of(AccessTokens.TENANT, "graphs", "tables", "fleet");
+
     private static final System.Logger LOG = System.getLogger(TokenUseCases.class.getName());
 
     private final ServiceDependencies serviceDependencies;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final AccessTokens tokens;
+    private final FleetUseCases fleet;
 
     TokenUseCases(
             ServiceDependencies serviceDependencies,
             Authorizer authorizer,
             IdempotentExecutor idempotentExecutor,
-            AccessTokens tokens) {
+            AccessTokens tokens,
+            FleetUseCases fleet) {
+        this.fleet = fleet;
         this.serviceDependencies = serviceDependencies;
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
@@ -49,7 +66,7 @@ public final class TokenUseCases {
      * A request to create an access token.
      *
      * @param actor the name in commits and operations, 1 to 128 characters
-     * @param graphs names or ids of the accessible graphs; all if absent
+     * @param graphs names, ids or patterns of the accessible graphs; all if absent
      * @param branches the prefix of the branches that it can write to; all if absent, none for an
      *     empty text
      * @param queries the stored queries to which it is limited
@@ -79,8 +96,12 @@ public final class TokenUseCases {
         }
     }
 
-    /** A revoked token with the name of its holder. */
-    public record RevokedToken(String id, String actor) {}
+    /**
+     * A revoked token with the name of its holder.
+     *
+     * @param unconfirmed nodes that may accept it until their grace period ends
+     */
+    public record RevokedToken(String id, String actor, List<String> unconfirmed) {}
 
     /** Creates a token. A repeated request with the same key gets the result without the secret. */
     public TokenDetails create(Principal principal, TokenRequest requested, Optional<String> key) {
@@ -109,7 +130,7 @@ public final class TokenUseCases {
                 principal.actor(),
                 token.right(),
                 token.scope());
-        return new TokenDetails(token, names(token), Optional.of(secret));
+        return new TokenDetails(token, names(token.scope()), Optional.of(secret));
     }
 
     private AccessToken token(Principal principal, TokenRequest requested) {
@@ -147,17 +168,18 @@ public final class TokenUseCases {
                         .graphs()
                         .map(names ->
                                 names.stream()
-                                        .map(name ->
-                                                authorizer
-                                                        .graph(
-                                                                principal,
-                                                                AccessLevel.READ,
-                                                                LOOK,
-                                                                name)
-                                                        .id())
+                                        .filter(name -> !name.contains("*"))
+                                        .map(name -> fleet.id(principal, name))
                                         .collect(Collectors.toCollection(TreeSet::new)));
         requested.queries().ifPresent(names -> checkQueries(requested, names));
-        return new Scope(graphs, requested.branches(), requested.queries().map(TreeSet::new));
+        List<String> patterns =
+                requested.graphs().orElse(List.of()).stream()
+                        .filter(name -> name.contains("*"))
+                        .map(text -> new GraphPattern(text).text())
+                        .distinct()
+                        .toList();
+        return new Scope(
+                graphs, patterns, requested.branches(), requested.queries().map(TreeSet::new));
     }
 
     /** The queries need not exist yet. */
@@ -200,7 +222,7 @@ public final class TokenUseCases {
                 id,
                 idempotentResult.text(),
                 principal.actor());
-        return new RevokedToken(id, idempotentResult.text());
+        return new RevokedToken(id, idempotentResult.text(), tokens.confirmRevocations());
     }
 
     private AccessToken require(Reader reader, Principal principal, String id) {
@@ -208,17 +230,136 @@ public final class TokenUseCases {
     }
 
     private TokenDetails shown(AccessToken token) {
-        return new TokenDetails(token, names(token), Optional.empty());
+        return new TokenDetails(token, names(token.scope()), Optional.empty());
     }
 
-    /** The names of the graphs. Deleted ones have none. */
-    private List<String> names(AccessToken token) {
-        return token.scope().graphs().stream()
-                .flatMap(NavigableSet::stream)
-                .flatMap(id -> serviceDependencies.graphs().find(id).stream())
-                .map(CatalogEntry::name)
+    /** The patterns of a scope and the names of its graphs. Deleted ones have none. */
+    public List<String> names(Scope scope) {
+        List<Placement> named = scope.graphs().map(fleet.directory()::read).orElse(List.of());
+        return Stream.concat(
+                        scope.patterns().stream(),
+                        named.stream().filter(row -> row.state().isLive()).map(Placement::name))
                 .sorted()
                 .toList();
+    }
+
+    /**
+     * A namespace of graphs and tokens.
+     *
+     * @param secret of its first administrator, only in the response that creates it
+     */
+    public record Tenant(String name, long graphs, Optional<String> secret) {}
+
+    /** Creates a tenant with a token that administers it. */
+    public Tenant createTenant(Principal principal, String name, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "create tenants");
+        if (!name.matches("[a-z][a-z0-9._-]{0,62}")) {
+            throw invalid(
+                    "The name of a tenant has 1 to 63 of a-z, 0-9, '.', '_' and '-', beginning with a letter");
+        }
+        return withAdministrator(
+                principal,
+                name,
+                key,
+                "create tenant ",
+                tx -> {
+                    if (RESERVED.contains(name)
+                            || tx.get(SERVICE.key("tenant", name)).isPresent()) {
+                        throw HedgerowException.of(
+                                Failure.ALREADY_EXISTS,
+                                "The name '%s' is taken: choose another one for the tenant"
+                                        .formatted(name));
+                    }
+                    if (tx.get(SERVICE.key("tenants")).map(Transaction::counter).orElse(0L)
+                            >= TENANTS_MAX) {
+                        throw HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "A fleet has at most %,d tenants".formatted(TENANTS_MAX));
+                    }
+                    tx.add(SERVICE.key("tenants"), 1);
+                    tx.put(SERVICE.key("tenant", name), Tuple.of());
+                });
+    }
+
+    /** Gives a tenant a further administrator, for example after it has lost its token. */
+    public Tenant admitToTenant(Principal principal, String name, Optional<String> key) {
+        authorizer.checkOperator(
+                principal, AccessLevel.ADMINISTER, "create tokens of other tenants");
+        return withAdministrator(
+                principal,
+                name,
+                key,
+                "admit to tenant ",
+                tx -> {
+                    if (!name.equals(AccessTokens.TENANT)
+                            && tx.get(SERVICE.key("tenant", name)).isEmpty()) {
+                        throw HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "There is no tenant '%s'; 'hedgerow tenant list' lists them"
+                                        .formatted(name));
+                    }
+                });
+    }
+
+    private Tenant withAdministrator(
+            Principal principal,
+            String name,
+            Optional<String> key,
+            String act,
+            Consumer<Transaction> before) {
+        String secret = tokens.newSecret();
+        var token =
+                new AccessToken(
+                        tokens.newId(),
+                        "admin",
+                        name,
+                        AccessLevel.ADMINISTER,
+                        Scope.TENANT,
+                        principal.actor(),
+                        serviceDependencies.environment().clock().instant(),
+                        Optional.empty());
+        var result =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        act + name,
+                        tx -> {
+                            before.accept(tx);
+                            tokens.put(tx, secret, token);
+                            return token.id();
+                        });
+        LOG.log(
+                Level.INFO,
+                "token {0} for the tenant {1} created by {2}",
+                result.text(),
+                name,
+                principal.actor());
+        try (var now = serviceDependencies.store().snapshot()) {
+            return tenant(now, name, Optional.of(secret).filter(_ -> !result.replayed()));
+        }
+    }
+
+    private Tenant tenant(Reader reader, String name, Optional<String> secret) {
+        return new Tenant(
+                name, serviceDependencies.cells().placements().count(reader, name), secret);
+    }
+
+    /** The tenants after a name, ordered by name. */
+    public List<Tenant> tenants(Principal principal, String after, int limit) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "list tenants");
+        try (var now = serviceDependencies.store().snapshot()) {
+            KeyRange rest =
+                    KeyRange.below(SERVICE, Tuple.of("tenant")).after(SERVICE.key("tenant", after));
+            return Stream.concat(
+                            Stream.of(AccessTokens.TENANT),
+                            now.scan(rest, limit, Reader.Direction.ASCENDING).stream()
+                                    .map(entry -> entry.key().tuple().string(1)))
+                    .filter(name -> name.compareTo(after) > 0)
+                    .sorted()
+                    .limit(limit)
+                    .map(name -> tenant(now, name, Optional.empty()))
+                    .toList();
+        }
     }
 
     private static HedgerowException missing(String id) {

@@ -1,5 +1,7 @@
 package dev.hedgerow.service;
 
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.egress.Egress;
@@ -7,6 +9,8 @@ import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.machines.Provider;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.Queries;
@@ -19,7 +23,6 @@ import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.ChangeRule;
 import dev.hedgerow.service.job.RemoveGraph;
-import dev.hedgerow.service.job.ReplaceInstance;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.retention.CompactGraph;
 import dev.hedgerow.service.retention.Erase;
@@ -31,9 +34,11 @@ import dev.hedgerow.service.session.Databases;
 import dev.hedgerow.service.source.RefreshSource;
 import dev.hedgerow.service.source.SourceContext;
 import dev.hedgerow.store.Store;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Creates and holds all use cases of a node. */
 public final class UseCases {
@@ -41,7 +46,7 @@ public final class UseCases {
     private final BranchUseCases branches;
     private final SchemaUseCases schemas;
     private final RowUseCases rows;
-    private final ExportUseCases exports;
+    private final TransferUseCases.Exports exports;
     private final MergeUseCases merges;
     private final ReviewUseCases reviews;
     private final GraphQueryUseCases graphQueries;
@@ -59,42 +64,48 @@ public final class UseCases {
     private final Erase erase;
     private final CompactGraph compactGraph;
     private final GraphDeletion deletion;
-    private final ReplaceInstance replaceInstance;
+    private final FleetUseCases fleet;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
-    private final ApplySchemaToGraphs applySchemaToGraphs;
 
     private final Authorizer authorizer;
     private final Promotions promotions;
     private final AutomationUseCases automation;
     private final SourceUseCases sources;
+    private final TransferUseCases transfers;
 
-    public UseCases(ServiceDependencies parts, Quotas quotas) {
+    public UseCases(
+            ServiceDependencies parts,
+            Quotas quotas,
+            Duration registryGrace,
+            Optional<Provider> provider) {
         var sizes = GraphSizes.of(parts, quotas.tenantBytes());
-        authorizer = new Authorizer(parts.graphs(), sizes);
+        authorizer = new Authorizer(parts.store(), parts.graphs(), sizes, parts::registered);
         var once = new IdempotentExecutor(parts.store(), parts.environment());
         removeGraph = new RemoveGraph(parts);
         erase = Erase.of(parts);
         compactGraph = new CompactGraph(parts.store(), parts.graphs());
         deletion = new GraphDeletion(parts, removeGraph, erase);
-        replaceInstance = ReplaceInstance.of(parts);
+        fleet = new FleetUseCases(parts, authorizer, once, () -> transfers().moveGraph());
         var unfinished = new UnfinishedChange(parts.operations());
         applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
         changeRule = new ChangeRule(parts.graphs(), parts.operations(), authorizer, applySchema);
-        applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
-        graphs = new GraphUseCases(parts, authorizer, once, deletion, quotas);
+        var applySchemaToGraphs = new ApplySchemaToGraphs(parts.store(), parts.graphs());
+        graphs = new GraphUseCases(parts, authorizer, once, deletion);
         schemas =
                 new SchemaUseCases(
                         parts, authorizer, once, applySchema, applySchemaToGraphs, unfinished);
         branches = new BranchUseCases(parts, authorizer, once, quotas);
         rows = new RowUseCases(parts, authorizer);
-        exports = new ExportUseCases(parts, authorizer, once, rows);
+        exports = new TransferUseCases.Exports(parts, authorizer, once, rows);
         var checks = new Checks(parts.queries(), authorizer);
         reviews = new ReviewUseCases(parts, authorizer, once, checks);
         merges = new MergeUseCases(parts, authorizer, reviews, branches, checks);
         graphQueries = new GraphQueryUseCases(parts, authorizer, reviews);
-        access = new AccessTokens(parts.store(), parts.environment());
-        var databases = new Databases(authorizer, graphs, branches);
+        access =
+                new AccessTokens(
+                        parts.store(), parts.cells().link(), registryGrace, parts.environment());
+        var databases = new Databases(authorizer, fleet, graphs, branches);
         cypher =
                 new CypherUseCases(
                         parts, authorizer, databases, new Commands(databases, changeRule), access);
@@ -104,13 +115,13 @@ public final class UseCases {
                 new OperationUseCases(
                         parts.operations(), authorizer, once, applySchema, changeRule);
 
-        tokens = new TokenUseCases(parts, authorizer, once, access);
+        tokens = new TokenUseCases(parts, authorizer, once, access, fleet);
         storage =
                 new StorageUseCases(parts, authorizer, once, sizes, deletion, erase, compactGraph);
         tableKeys = new TableKeys(parts.store(), parts.environment());
         keys = new KeyUseCases(parts, authorizer, once, tableKeys);
         tables = new TableUseCases(parts, authorizer, once);
-        cluster = new ClusterUseCases(parts, authorizer, replaceInstance);
+        cluster = new ClusterUseCases(parts, authorizer, provider);
         var actions = new Actions(parts, authorizer, promotions, compactGraph);
         var refresh =
                 new RefreshSource(
@@ -120,24 +131,27 @@ public final class UseCases {
                         checks,
                         promotions);
         sources = new SourceUseCases(parts, authorizer, once, refresh, actions);
+        transfers = new TransferUseCases(parts, authorizer, once, graphs, erase, deletion, actions);
         automation = new AutomationUseCases(parts, authorizer, once, operations, actions);
     }
 
     /** The operation types of the use cases, for the runner. */
     public List<OperationType<?>> operationTypes() {
-        return List.of(
-                promotions,
-                automation.delivery(),
-                sources.operationType(),
-                removeGraph,
-                exports.operationType(),
-                applySchema,
-                changeRule,
-                applySchemaToGraphs,
-                replaceInstance,
-                erase,
-                compactGraph,
-                deletion);
+        List<OperationType<?>> own =
+                List.of(
+                        promotions,
+                        automation.delivery(),
+                        sources.operationType(),
+                        removeGraph,
+                        exports.operationType(),
+                        applySchema,
+                        changeRule,
+                        erase,
+                        compactGraph,
+                        deletion);
+        return Stream.of(own, transfers.operationTypes(), fleet.operationTypes())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**
@@ -170,7 +184,7 @@ public final class UseCases {
         return rows;
     }
 
-    public ExportUseCases exports() {
+    public TransferUseCases.Exports exports() {
         return exports;
     }
 
@@ -200,6 +214,11 @@ public final class UseCases {
     /** Dependent operations, schedules and webhooks. */
     public AutomationUseCases automation() {
         return automation;
+    }
+
+    /** Moves, hibernation and backups. */
+    public TransferUseCases transfers() {
+        return transfers;
     }
 
     public SourceUseCases sources() {
@@ -240,7 +259,12 @@ public final class UseCases {
         return tokens;
     }
 
-    /** The members of the cluster, and its instances, volumes and placements. */
+    /** Cells, tiers and placements. */
+    public FleetUseCases fleet() {
+        return fleet;
+    }
+
+    /** The members of the cluster, and its instances and volumes. */
     public ClusterUseCases cluster() {
         return cluster;
     }
@@ -254,6 +278,7 @@ public final class UseCases {
             Store store,
             Graphs graphs,
             Fleet fleet,
+            Cells cells,
             Operations operations,
             Queries queries,
             Tables tables,
@@ -265,12 +290,18 @@ public final class UseCases {
             environment = environment.withTime(store::time);
         }
 
+        private Optional<String> registered(GraphId graph) {
+            return store.transact(tx -> cells.placements().find(tx, graph))
+                    .filter(row -> row.state().isLive())
+                    .map(Placement::name);
+        }
+
         public Events events() {
             return new Events(this);
         }
 
         /** Runs work whose rows count against the working memory of the caller's token. */
-        <T> T charged(Principal principal, Supplier<T> work) {
+        public <T> T charged(Principal principal, Supplier<T> work) {
             return queries.withMemory(principal.account(), account -> account.bind(work));
         }
     }

@@ -2,6 +2,8 @@ package dev.hedgerow.cluster;
 
 import dev.hedgerow.cluster.MemberRequests.Kind;
 import dev.hedgerow.cluster.tls.Pem;
+import dev.hedgerow.cluster.upkeep.Formats;
+import dev.hedgerow.cluster.upkeep.Upkeep;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -114,20 +116,10 @@ public final class Cluster {
     }
 
     /**
-     * Checks the settings of a start against what this member has stored.
-     *
-     * @param address {@code HOST:PORT}; port 0 stands for any port
-     * @throws HedgerowException INVALID_CONFIGURATION if they name another address or cluster
+     * @throws HedgerowException INVALID_CONFIGURATION if the token of a start is that of another
+     *     cluster
      */
-    public void checkSettings(Optional<String> address, Optional<String> joinToken) {
-        String anyPort = ClusterSettings.host(settings.address()) + ":0";
-        if (address.filter(given -> !given.equals(settings.address()) && !given.equals(anyPort))
-                .isPresent()) {
-            throw HedgerowException.of(
-                    Failure.INVALID_CONFIGURATION,
-                    "The member in %s has the address %s, and cannot change it to %s. Start it without --cluster-address, or remove it and let a new node join. Before the first start, 'hedgerow cluster init' can be repeated"
-                            .formatted(data, settings.address(), address.get()));
-        }
+    public void checkToken(Optional<String> joinToken) {
         if (joinToken
                 .map(JoinToken::parse)
                 .filter(token -> !token.isOf(certificate.authority()))
@@ -348,5 +340,51 @@ public final class Cluster {
                     "There is no group %d; 'hedgerow cluster ranges' lists them".formatted(group));
         }
         return requests().ask(group, Kind.TRANSFER, node.value(), "");
+    }
+
+    /**
+     * The format that members may write. Code that writes something which the previous release
+     * cannot read checks this first.
+     */
+    public int format() {
+        return upkeep().formats().active();
+    }
+
+    /** The newest format of this release. */
+    public static int newestFormat() {
+        return Formats.newest();
+    }
+
+    /**
+     * Activates the newest format, after which older releases cannot be members.
+     *
+     * @throws HedgerowException WRONG_STATE unless all members run and support it
+     */
+    public void upgrade() {
+        upkeep().formats()
+                .raise(members().stream().map(each -> new InstanceId(each.node())).toList());
+    }
+
+    /**
+     * Gives a running member a new key and certificate, and returns their generation. Members then
+     * refuse the older ones.
+     */
+    public long rotateKey(InstanceId node) {
+        if (members().stream().noneMatch(each -> each.node().equals(node.value()))) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND,
+                    "The cluster has no member %s; 'hedgerow cluster nodes' lists them"
+                            .formatted(node));
+        }
+        return upkeep().keys().rotate(node);
+    }
+
+    /** The age of this member's key. */
+    public Duration keyAge() {
+        return upkeep().keys().age();
+    }
+
+    Upkeep upkeep() {
+        return opened().upkeep();
     }
 }

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
@@ -28,6 +29,7 @@ final class ClusterFolder {
     private static final String COPIED = "copied";
     private static final String SOURCE = "source.json";
     private static final String REPLACED = "replaced.json";
+    private static final String RENEWAL = "renewal.json";
     private static final int SECRET_BYTES = 32;
 
     private final Path folder;
@@ -68,13 +70,40 @@ final class ClusterFolder {
         write(KEY, Pem.key(certificate.key()));
         write(CERTIFICATE, Pem.certificate(certificate.certificate()));
         write(AUTHORITY, Pem.certificate(certificate.authority()));
+        write(settings);
+    }
+
+    Path path() {
+        return folder;
+    }
+
+    void write(ClusterSettings settings) {
         DurableFiles.write(folder.resolve(SETTINGS), Json.write(settings));
     }
 
+    /** The redo record of a change of two files. */
+    private record Renewal(String key, String certificate) {}
+
+    /** Replaces key and certificate atomically. */
+    void replace(NodeCertificate next) {
+        var renewal = new Renewal(Pem.key(next.key()), Pem.certificate(next.certificate()));
+        DurableFiles.write(folder.resolve(RENEWAL), Json.write(renewal));
+        write(KEY, renewal.key());
+        write(CERTIFICATE, renewal.certificate());
+        DurableFiles.delete(folder.resolve(RENEWAL));
+    }
+
+    Instant certified() {
+        return Instant.ofEpochMilli(folder.resolve(CERTIFICATE).toFile().lastModified());
+    }
+
     NodeCertificate certificate() {
+        Renewal own =
+                json(RENEWAL, Renewal.class)
+                        .orElseGet(() -> new Renewal(text(KEY), text(CERTIFICATE)));
         return new NodeCertificate(
-                Pem.key(text(KEY)),
-                Pem.certificate(text(CERTIFICATE)),
+                Pem.key(own.key()),
+                Pem.certificate(own.certificate()),
                 Pem.certificate(text(AUTHORITY)));
     }
 

@@ -1,6 +1,8 @@
 package dev.hedgerow.cluster;
 
 import dev.hedgerow.cluster.tls.Pem;
+import dev.hedgerow.cluster.upkeep.KeyRotation;
+import dev.hedgerow.cluster.upkeep.Upkeep;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -35,7 +37,7 @@ import javax.crypto.spec.SecretKeySpec;
  * secret is in the files of every node, so a backup of the store alone does not reveal the key.
  */
 final class ClusterRecords {
-    private static final Subspace CLUSTER = new Subspace(25, "cluster");
+    private static final Subspace CLUSTER = Upkeep.ROWS;
     private static final Key AUTHORITY = CLUSTER.key("authority");
     private static final String TOKEN = "token";
     private static final String REMOVED = "removed";
@@ -70,7 +72,7 @@ final class ClusterRecords {
         byte[] encrypted = encrypt(authority.key().getEncoded());
         var _ =
                 store.transact(tx -> {
-                    for (String kind : List.of(TOKEN, REMOVED)) {
+                    for (String kind : List.of(TOKEN, REMOVED, KeyRotation.KEY)) {
                         tx.stream(KeyRange.prefix(CLUSTER, Tuple.of(kind)))
                                 .forEach(row -> tx.delete(row.key()));
                     }

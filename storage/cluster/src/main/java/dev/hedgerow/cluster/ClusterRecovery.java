@@ -6,7 +6,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.raft.StoppedGroups;
-import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;

@@ -2,6 +2,8 @@ package dev.hedgerow.cluster;
 
 import dev.hedgerow.cluster.tls.AnyCertificate;
 import dev.hedgerow.cluster.tls.Pem;
+import dev.hedgerow.cluster.upkeep.AddressBook;
+import dev.hedgerow.cluster.upkeep.Formats;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -9,10 +11,12 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.NodeCertificate;
 import dev.hedgerow.raft.RatisGroups;
+import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -154,6 +158,7 @@ public final class ClusterSetup {
         byte[] secret = folder.secretOrNew();
         // this write also ends what the store may know about the log of an earlier cluster
         new ClusterRecords(store, secret, new Ids(environment)).found(authority, retention);
+        Formats.found(folder.path(), store);
         folder.setCopied(true);
         folder.write(
                 new ClusterSettings(cluster.toString(), node.value(), address, Map.of(), true),
@@ -212,6 +217,39 @@ public final class ClusterSetup {
         folder.write(settings, certificate, secret(folder, settings, certificate));
     }
 
+    /**
+     * Gives a stopped member another address, unless it has this one. It tells the others when it
+     * starts.
+     *
+     * @param address {@code HOST:PORT}; port 0 stands for any port
+     * @throws HedgerowException INVALID_CONFIGURATION if the address is not of this machine;
+     *     WRONG_STATE if the member still answers at its old one
+     */
+    public static void move(Path data, String address, Environment environment) {
+        var folder = new ClusterFolder(data);
+        ClusterSettings old = folder.settings().orElseThrow();
+        if (address.equals(old.address())
+                || address.equals(ClusterSettings.host(old.address()) + ":0")) {
+            return;
+        }
+        var next = new ClusterSetup(data, old.self(), address, environment);
+        next.requireLocal();
+        try (var log =
+                new RatisLog(
+                        old.group(folder, old.addresses(), folder.certificate(), 0),
+                        environment,
+                        LogListener.NONE)) {
+            MemberStart.requireOnlyOne(log.transport(), old, data);
+        }
+        // before its first start, a founder is in no configuration
+        if (!old.isFounder() || Files.exists(folder.log())) {
+            new AddressBook(folder.path()).move(old.self(), next.address);
+        }
+        folder.write(
+                new ClusterSettings(
+                        old.cluster(), old.node(), next.address, old.members(), old.isFounder()));
+    }
+
     /** The members give it to nodes with a certificate only. They must also reach this node. */
     private byte[] secret(
             ClusterFolder folder, ClusterSettings settings, NodeCertificate certificate) {
@@ -226,6 +264,10 @@ public final class ClusterSetup {
             for (String member : settings.members().keySet()) {
                 try {
                     groups.requireReachableFrom(new InstanceId(member));
+                    var _ = PrivateFolders.make(folder.path());
+                    Formats.adopt(folder.path(), log.transport(), new InstanceId(member));
+                    new AddressBook(folder.path())
+                            .exchange(log.transport(), new InstanceId(member));
                     return MemberRequests.secret(log.transport(), new InstanceId(member));
                 } catch (HedgerowException e) {
                     if (e.failure() == Failure.INVALID_CONFIGURATION) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.upkeep.Upkeep;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -38,6 +39,7 @@ final class MemberChecks extends ForwardingStore {
     private final Consumer<HedgerowException> failed;
     private final ReplicaLag lag;
     private final RemovedNodes removed;
+    private final Upkeep upkeep;
     private volatile boolean isClosed;
 
     /**
@@ -48,12 +50,14 @@ final class MemberChecks extends ForwardingStore {
             Path data,
             MemberRequests members,
             RemovedNodes removed,
+            Upkeep upkeep,
             Clock clock,
             Consumer<HedgerowException> failed) {
         super(store);
         this.data = data;
         this.members = members;
         this.removed = removed;
+        this.upkeep = upkeep;
         this.clock = clock;
         this.failed = failed;
         lag = new ReplicaLag(store, clock);
@@ -133,6 +137,7 @@ final class MemberChecks extends ForwardingStore {
     public void close() {
         isClosed = true;
         removed.close();
+        upkeep.close();
         super.close();
     }
 }

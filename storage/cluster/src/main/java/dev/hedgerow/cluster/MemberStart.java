@@ -1,5 +1,9 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.upkeep.AddressBook;
+import dev.hedgerow.cluster.upkeep.Formats;
+import dev.hedgerow.cluster.upkeep.KeyRotation;
+import dev.hedgerow.cluster.upkeep.Upkeep;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.kernel.Environment;
@@ -9,6 +13,7 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.LogFolders;
 import dev.hedgerow.raft.LogListener;
+import dev.hedgerow.raft.NodeCertificate;
 import dev.hedgerow.raft.RaftGroupOptions;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.store.Store;
@@ -17,6 +22,7 @@ import dev.hedgerow.store.Stores;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,7 +56,8 @@ final class MemberStart {
     private final CompletableFuture<HedgerowException> failure;
 
     /** The parts of a running member. */
-    record Member(MemberChecks store, ClusterRecords records, MemberRequests requests) {}
+    record Member(
+            MemberChecks store, ClusterRecords records, MemberRequests requests, Upkeep upkeep) {}
 
     /**
      * @param failure completed when the node cannot go on
@@ -70,6 +77,7 @@ final class MemberStart {
     }
 
     Member open(StoreOptions options) {
+        Formats.check(folder.path());
         awaitRoom();
         var download = new StoreDownload(data, settings, this::group, environment);
         boolean copied = !folder.isCopied();
@@ -88,7 +96,9 @@ final class MemberStart {
 
     /** Empty if the store is too old for the leader's log. */
     private Optional<Member> tryOpen(StoreOptions options, LogEvents events, boolean copied) {
-        RatisGroups groups = groups(events);
+        var book = new AddressBook(folder.path());
+        requireOwnAddress(book);
+        RatisGroups groups = groups(events, book);
         Store store;
         try {
             store = Stores.open(data.resolve("store"), environment, options, groups);
@@ -105,12 +115,21 @@ final class MemberStart {
                         folder.secret(),
                         settings.addresses().keySet(),
                         environment.clock());
+        var upkeep =
+                new Upkeep(folder.path(), store, groups, book, new KeyFiles(records), environment);
         var checked =
                 new MemberChecks(
-                        store, data, requests, removed, environment.clock(), failure::complete);
+                        store,
+                        data,
+                        requests,
+                        removed,
+                        upkeep,
+                        environment.clock(),
+                        failure::complete);
         try {
             removed.start(environment.threads());
             groups.refuse(removed::contains);
+            upkeep.start(failure::complete);
             requests.serve(groups.transport());
             // the majority for which this node waits can need its copy first
             Path images = data.resolve("scratch").resolve("images");
@@ -124,7 +143,7 @@ final class MemberStart {
                 var _ = events.outdated.thenRun(this::failAsOutdated);
                 ReplicaChecksums.serve(store, groups.transport());
                 checked.start(environment.threads());
-                return Optional.of(new Member(checked, records, requests));
+                return Optional.of(new Member(checked, records, requests, upkeep));
             }
         } catch (RuntimeException | Error e) {
             checked.close();
@@ -135,13 +154,14 @@ final class MemberStart {
     }
 
     /** The groups, after the running members have said what they know about this node. */
-    private RatisGroups groups(LogEvents events) {
+    private RatisGroups groups(LogEvents events, AddressBook book) {
         var addresses = new HashMap<>(new LogFolders(group(settings.addresses())).members());
         Set<InstanceId> stored = Set.copyOf(addresses.keySet());
         addresses.putAll(settings.addresses());
         var groups = new RatisGroups(group(addresses), environment, events);
         try {
-            requireOnlyOne(groups.transport());
+            groups.system().locateBy(book::find);
+            requireOnlyOne(groups.transport(), settings, data);
             groups.learnProgress(stored.isEmpty() ? addresses.keySet() : stored);
         } catch (RuntimeException | Error e) {
             groups.system().close();
@@ -151,7 +171,7 @@ final class MemberStart {
     }
 
     /** Two processes with the same id could vote twice. */
-    private void requireOnlyOne(PeerTransport transport) {
+    static void requireOnlyOne(PeerTransport transport, ClusterSettings settings, Path data) {
         if (MemberRequests.isRunning(transport, settings.self())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -254,6 +274,39 @@ final class MemberStart {
             if (!WITHOUT_LEADER.contains(e.failure())) {
                 throw e;
             }
+        }
+    }
+
+    private void requireOwnAddress(AddressBook book) {
+        String known = book.find(settings.self()).orElse(settings.address());
+        if (!known.equals(settings.address())) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s has moved to %s. If that was interrupted, repeat it with --cluster-address; otherwise %s is an old copy and cannot be used"
+                            .formatted(settings.self(), known, data));
+        }
+    }
+
+    private final class KeyFiles implements KeyRotation.Holder {
+        private final ClusterRecords records;
+
+        KeyFiles(ClusterRecords records) {
+            this.records = records;
+        }
+
+        @Override
+        public Instant issued() {
+            return folder.certified();
+        }
+
+        @Override
+        public NodeCertificate renew() {
+            NodeCertificate old = folder.certificate();
+            NodeCertificate next =
+                    records.authority(old.authority())
+                            .renew(settings.self(), ClusterSettings.host(settings.address()), old);
+            folder.replace(next);
+            return next;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cluster;
 
+import dev.hedgerow.cluster.upkeep.AddressBook;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -78,6 +79,7 @@ record StoreDownload(
         var addresses = new HashMap<>(settings.addresses());
         addresses.put(new InstanceId(source.node()), source.address());
         var groups = new RatisGroups(group.apply(addresses), environment, LogListener.NONE);
+        groups.system().locateBy(new AddressBook(new ClusterFolder(data).path())::find);
         Path image = data.resolve("scratch").resolve("store-image");
         try (var _ = groups.system()) {
             DurableFiles.delete(image);

@@ -159,21 +159,14 @@ class MemberFaultsTest extends ClusterFixture {
     }
 
     @Test
-    void memberRejectsAnotherAddressAndAnotherCluster() throws IOException {
+    void memberRejectsTheTokenOfAnotherCluster() throws IOException {
         Cluster member = founder("first").cluster();
-        Optional<String> own = Optional.of(member.members().getFirst().address());
         Optional<String> foreign = Optional.of(founder("other").cluster().createToken());
 
-        member.checkSettings(own, Optional.of(member.createToken()));
-        member.checkSettings(Optional.of(LOCAL), Optional.empty());
+        member.checkToken(Optional.of(member.createToken()));
+
         assertFailure(
-                () -> member.checkSettings(Optional.of("127.0.0.1:9"), Optional.empty()),
-                Failure.INVALID_CONFIGURATION,
-                "cannot change it");
-        assertFailure(
-                () -> member.checkSettings(own, foreign),
-                Failure.INVALID_CONFIGURATION,
-                "of another one");
+                () -> member.checkToken(foreign), Failure.INVALID_CONFIGURATION, "of another one");
     }
 
     @Test

@@ -49,7 +49,7 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
     private static final String SERVER_AUTHENTICATION = "1.3.6.1.5.5.7.3.1";
 
     /**
-     * Certificates between nodes do not depend on clocks: they are not renewed, and a wrong clock
+     * Certificates between nodes do not depend on clocks: a generation ends them, and a wrong clock
      * must not lock a member out. RFC 5280, section 4.1.2.5, reserves this end for "no expiration
      * date".
      */
@@ -114,6 +114,27 @@ public record CertificateAuthority(PrivateKey key, X509Certificate certificate) 
                         .addExtension(
                                 new ExtendedKeyUsageExtension(
                                         false, List.of(SERVER_AUTHENTICATION))));
+    }
+
+    /** Issues the successor of a node's certificate, with a new key and the next generation. */
+    public NodeCertificate renew(InstanceId node, String host, NodeCertificate previous) {
+        KeyPair keys = keys();
+        BigInteger serial =
+                BigInteger.valueOf(generation(previous.certificate()) + 1)
+                        .shiftLeft(SERIAL_BITS)
+                        .add(new BigInteger(SERIAL_BITS, new SecureRandom()));
+        return new NodeCertificate(
+                keys.getPrivate(),
+                build(ofNode(node, List.of(host), keys.getPublic()).setSerialNumber(serial)),
+                certificate);
+    }
+
+    /**
+     * How often a node's certificate was renewed: the bits of the serial number above its random
+     * ones.
+     */
+    public static long generation(X509Certificate certificate) {
+        return certificate.getSerialNumber().shiftRight(SERIAL_BITS).longValue();
     }
 
     private X509CertificateBuilder ofNode(

@@ -102,12 +102,12 @@ public final class GroupMembers {
         return silences;
     }
 
-    private static GroupMember member(
+    private GroupMember member(
             RaftPeer peer, boolean isVoter, DivisionInfo info, Map<String, Duration> silences) {
         String id = peer.getId().toString();
         return new GroupMember(
                 new InstanceId(id),
-                peer.getAddress(),
+                log.movedTo(new InstanceId(id)).orElse(peer.getAddress()),
                 isVoter,
                 peer.getId().equals(info.getLeaderId()),
                 Optional.ofNullable(silences.get(id)));

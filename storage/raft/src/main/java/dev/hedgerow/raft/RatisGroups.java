@@ -49,6 +49,7 @@ public final class RatisGroups implements RaftGroups {
     private final LogListener listener;
     private final List<RatisLog> logs = new CopyOnWriteArrayList<>();
     private volatile @Nullable Path copies;
+    private volatile NodeCertificate presented;
 
     /**
      * @param options of the system group
@@ -56,6 +57,7 @@ public final class RatisGroups implements RaftGroups {
      */
     public RatisGroups(RaftGroupOptions options, Environment environment, LogListener listener) {
         this.options = options;
+        presented = options.certificate();
         folders = new LogFolders(options);
         this.environment = environment;
         this.listener = listener;
@@ -151,6 +153,22 @@ public final class RatisGroups implements RaftGroups {
     /** Rejects the requests of removed nodes, as soon as no group needs their votes any more. */
     public void refuse(Predicate<InstanceId> isRemoved) {
         system().connections().refuse(node -> isRemoved.test(node) && !isMember(node));
+    }
+
+    /** Uses another certificate for new connections. */
+    public void present(NodeCertificate certificate) {
+        system().connections().present(certificate.tls());
+        presented = certificate;
+    }
+
+    /** The generation of the certificate that new connections use. */
+    public long generation() {
+        return CertificateAuthority.generation(presented.certificate());
+    }
+
+    /** Refuses the certificates of a node that are older than this generation. */
+    public void refuseBefore(InstanceId node, long generation) {
+        system().connections().refuseBefore(node, generation);
     }
 
     private boolean isMember(InstanceId node) {

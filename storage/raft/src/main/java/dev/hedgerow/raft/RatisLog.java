@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
@@ -77,6 +78,9 @@ public final class RatisLog implements ReplicatedLog {
     private volatile boolean isStarted;
     private volatile boolean isClosed;
 
+    /** Overrides the addresses in the configuration. All groups share it. */
+    private final AtomicReference<Function<InstanceId, Optional<String>>> moved;
+
     /** Until when a copy of the store needs the entries. All groups share it. */
     private final AtomicReference<Deadline> hold;
 
@@ -104,6 +108,7 @@ public final class RatisLog implements ReplicatedLog {
         this.disk = system == null ? new DiskWatch(options.self(), environment) : system.disk;
         this.addresses = system == null ? new ConcurrentHashMap<>() : system.addresses;
         options.addresses().forEach(addresses::putIfAbsent);
+        this.moved = system == null ? new AtomicReference<>(_ -> Optional.empty()) : system.moved;
         this.hold =
                 system == null
                         ? new AtomicReference<>(environment.clock().deadline(Duration.ZERO))
@@ -139,7 +144,18 @@ public final class RatisLog implements ReplicatedLog {
     }
 
     private Optional<String> address(InstanceId node) {
-        return Optional.ofNullable(addresses.get(node));
+        return movedTo(node).or(() -> Optional.ofNullable(addresses.get(node)));
+    }
+
+    Optional<String> movedTo(InstanceId node) {
+        return moved.get().apply(node);
+    }
+
+    /**
+     * Sets where members listen that have left their address in the configuration, for all groups.
+     */
+    public void locateBy(Function<InstanceId, Optional<String>> current) {
+        moved.set(current);
     }
 
     private void learn(RaftPeer peer) {

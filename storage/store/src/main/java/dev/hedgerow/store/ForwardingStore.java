@@ -2,6 +2,7 @@ package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.Store.Range;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -99,6 +100,11 @@ public abstract class ForwardingStore implements Store {
     @Override
     public Versions versions() {
         return store.versions();
+    }
+
+    @Override
+    public Transfers transfers() {
+        return store.transfers();
     }
 
     @Override

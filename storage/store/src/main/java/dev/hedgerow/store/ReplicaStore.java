@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.cluster.ClusterCoordinator;
@@ -33,6 +34,7 @@ import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.RangeMove;
 import dev.hedgerow.store.replica.Replica;
 import dev.hedgerow.store.replica.StoredPosition;
+import dev.hedgerow.store.transfer.ReplicaTransfers;
 import dev.hedgerow.store.version.PinnedTimestamps;
 import dev.hedgerow.store.version.RangeAt;
 import dev.hedgerow.store.version.VersionedReader;
@@ -334,6 +336,11 @@ final class ReplicaStore implements Store {
     @Override
     public Versions versions() {
         return versions;
+    }
+
+    @Override
+    public Transfers transfers() {
+        return new ReplicaTransfers(this, storage, replica);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hedgerow.store;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.Scopes;
 import java.nio.file.Path;
@@ -141,6 +142,9 @@ public interface Store extends AutoCloseable {
 
     /** The stored versions, below the level of snapshots. */
     Versions versions();
+
+    /** Export and import of scopes. */
+    Transfers transfers();
 
     /** Whether the disk has room for writes. Otherwise they fail with DISK_FULL. */
     boolean hasRoom();

@@ -72,4 +72,5 @@
 @NullMarked
 package dev.hedgerow.store;
 
+import dev.hedgerow.store.Backups.Backup;
 import org.jspecify.annotations.NullMarked;

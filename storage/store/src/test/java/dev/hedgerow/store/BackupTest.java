@@ -7,6 +7,7 @@ import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Backups.Backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

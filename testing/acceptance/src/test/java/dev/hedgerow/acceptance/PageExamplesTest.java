@@ -2,6 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -10,6 +11,7 @@ import dev.hedgerow.packagednode.PageExamples.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -75,6 +77,59 @@ final class PageExamplesTest {
         assertThat(examples).filteredOn(example -> example.command().startsWith("curl")).hasSize(7);
         assertThat(examples).hasSizeGreaterThan(25);
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
+    }
+
+    @Test
+    @LongTier
+    void pageAboutTheFleetWorksAsWritten(@TempDir Path home) throws IOException {
+        try (var control =
+                        new PackagedNode(
+                                PackagedNode.distribution(),
+                                home.resolve("control"),
+                                AcceptanceFixture.ENVIRONMENT);
+                var east =
+                        new PackagedNode(
+                                PackagedNode.distribution(),
+                                home.resolve("east"),
+                                AcceptanceFixture.ENVIRONMENT)) {
+            control.start();
+            List<Example> examples = examples("docs/fleet.md");
+            assertThat(
+                            PageExamples.run(
+                                    control,
+                                    home,
+                                    List.of(
+                                            examples.getFirst(),
+                                            new Example(0, "printf %s $TOKEN > token", ""))))
+                    .isEmpty();
+            east.addFlags(
+                    List.of(
+                            "--zone",
+                            "eu-1",
+                            "--cell-token",
+                            Files.readString(home.resolve("token"))));
+            east.start();
+
+            assertThat(PageExamples.run(control, home, examples.subList(1, examples.size())))
+                    .isEmpty();
+
+            var client = control.client(Duration.ZERO);
+            client.operations().watch(client.graphs().move("shop", "east").id(), _ -> {});
+            east.kill();
+            String offline = "2 graphs offline: no answer from the cells east";
+            assertThat(
+                            PageExamples.run(
+                                    control,
+                                    home,
+                                    List.of(
+                                            new Example(
+                                                    0, "! hedgerow status", offline + "…up since"),
+                                            new Example(
+                                                    0,
+                                                    "! hedgerow doctor",
+                                                    offline + "…operations"))))
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.hedgerow.simulation;
 
+import dev.hedgerow.simulation.cells.CellsScenario;
 import dev.hedgerow.simulation.consistency.ConsistencyScenario;
 import dev.hedgerow.simulation.erasure.ErasureScenario;
 import dev.hedgerow.simulation.fleet.FleetScenario;
@@ -30,6 +31,8 @@ public final class Scenarios {
                     new MigrationScenario(),
                     new ErasureScenario(1),
                     new ErasureScenario(3),
+                    new CellsScenario(1),
+                    new CellsScenario(3),
                     new LeaseScenario(),
                     new ClusterScenario(1),
                     new ClusterScenario(3),

@@ -119,10 +119,7 @@ final class BrokenStores {
                     boolean postponed =
                             method.getName().equals("put")
                                     && arguments[1] instanceof Tuple
-                                    && ((Key) arguments[0])
-                                            .tuple()
-                                            .string(0)
-                                            .equals("volume-graph");
+                                    && ((Key) arguments[0]).tuple().string(0).equals("cell-graph");
                     return postponed
                             ? later.put((Key) arguments[0], arguments[1])
                             : call(tx, method, arguments);

@@ -25,7 +25,7 @@ import org.neo4j.driver.exceptions.TransientException;
  * routed by the driver. The others go to any node, which forwards them.
  */
 final class BoltAccounts implements TransferWorkload.Accounts {
-    private static final String GRAPH = "ledger";
+    static final String GRAPH = "ledger";
     private static final SessionConfig WRITE = SessionConfig.forDatabase(GRAPH);
     private static final SessionConfig READ =
             SessionConfig.builder()

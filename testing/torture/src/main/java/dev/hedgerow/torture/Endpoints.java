@@ -20,9 +20,15 @@ import org.neo4j.driver.net.ServerAddress;
 final class Endpoints implements AutoCloseable {
     private final AtomicReferenceArray<Endpoint> all;
     private final TableClients tables;
+    private final boolean isCluster;
     private final BoltDrivers drivers;
 
-    Endpoints(List<PackagedNode> nodes) {
+    /**
+     * @param isCluster a node that runs alone routes to the name that the driver has used, which
+     *     does not exist here
+     */
+    Endpoints(List<PackagedNode> nodes, boolean isCluster) {
+        this.isCluster = isCluster;
         tables = new TableClients(nodes.getFirst());
         drivers = new BoltDrivers(nodes.getFirst().token().orElseThrow());
         all = new AtomicReferenceArray<>(nodes.size());
@@ -33,13 +39,14 @@ final class Endpoints implements AutoCloseable {
 
     /** The clients of a node continue at the address of its newest start. */
     void connect(int node, PackagedNode started) {
+        Driver direct = drivers.connect(node, started);
         all.set(
                 node,
                 new Endpoint(
                         started.client(Duration.ZERO),
                         tables.connect(started),
-                        drivers.connect(node, started),
-                        drivers.routed()));
+                        direct,
+                        isCluster ? drivers.routed() : direct));
     }
 
     int size() {

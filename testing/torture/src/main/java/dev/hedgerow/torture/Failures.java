@@ -15,6 +15,7 @@ final class Failures {
             Set.of(
                     Failure.NOT_READY.code(),
                     Failure.SHUTTING_DOWN.code(),
+                    Failure.MOVED.code(),
                     Failure.OVERLOADED.code(),
                     Failure.TRANSACTION_CONFLICT.code(),
                     Failure.DISK_FULL.code(),

@@ -335,9 +335,6 @@ final class Faults {
                 var _ = members.move(Cluster.Move.ofTable(table, segment, i % GROUPS));
             }
         }
-        for (String graph : List.of(GraphAccounts.GRAPH, GraphRegisters.GRAPH, GraphSets.GRAPH)) {
-            var _ = members.move(Cluster.Move.ofGraph(graph, random.nextInt(GROUPS)));
-        }
     }
 
     private String replace(int node) {

@@ -15,13 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code [--minutes N] [--seed N] [--faults KILL,BRIDGE]}. The data of a failed run is kept.
+ * Runs {@code [--minutes N] [--seed N] [--faults KILL,BRIDGE] [--of cells]}. The data of a failed
+ * run is kept.
  */
 public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws IOException {
         long minutes = 10;
+        boolean ofCells = false;
         Environment environment = Environment.system();
         long seed = environment.random().nextInt(1 << 20);
         Set<Fault> faults = EnumSet.allOf(Fault.class);
@@ -29,6 +31,7 @@ public final class Main {
             String value = arguments[i + 1];
             switch (arguments[i]) {
                 case "--minutes" -> minutes = Long.parseLong(value);
+                case "--of" -> ofCells = isOfCells(value, arguments);
                 case "--seed" -> seed = Long.parseLong(value);
                 case "--faults" -> {
                     faults.clear();
@@ -38,7 +41,7 @@ public final class Main {
                 }
                 default ->
                         throw new IllegalArgumentException(
-                                "'%s' is not understood; use [--minutes N] [--seed N] [--faults %s]"
+                                "'%s' is not understood; use [--minutes N] [--seed N] [--faults %s] [--of cells]"
                                         .formatted(arguments[i], faults));
             }
         }
@@ -50,14 +53,14 @@ public final class Main {
                                         .forEach(ProcessHandle::destroyForcibly)));
         Path folder = DataFolder.create();
         System.out.printf("seed %d, data in %s%n", seed, folder);
-        var torture =
-                new Torture(
-                        Path.of(System.getProperty("hedgerow.home")),
-                        folder,
-                        environment,
-                        System.out::println);
+        Path home = Path.of(System.getProperty("hedgerow.home"));
+        var torture = new Torture(home, folder, environment, System.out::println);
         try {
-            System.out.println(torture.run(Duration.ofMinutes(minutes), seed, faults));
+            System.out.println(
+                    ofCells
+                            ? new Torture.OfCells(home, folder, environment, System.out::println)
+                                    .run(Duration.ofMinutes(minutes), seed)
+                            : torture.run(Duration.ofMinutes(minutes), seed, faults));
         } catch (RuntimeException e) {
             System.out.printf(
                     "FAILED with seed %d; logs and operations are in %s%n",
@@ -121,5 +124,12 @@ public final class Main {
             Path kept = Files.createTempDirectory("hedgerow-failure-%d-".formatted(seed));
             return Files.move(folder, kept.resolve("data"));
         }
+    }
+
+    private static boolean isOfCells(String value, String[] arguments) {
+        if (!value.equals("cells") || List.of(arguments).contains("--faults")) {
+            throw new IllegalArgumentException("use '--of cells', without --faults");
+        }
+        return true;
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The commands {@code cluster
- * init|recover|status|nodes|token|verify|ranges|move|retention|transfer|remove}.
+ * init|recover|status|nodes|token|verify|ranges|move|retention|transfer|remove|upgrade|rotate}.
  */
 @Command(name = "cluster", description = "Create a cluster, and show and change its members")
 public final class ClusterCommands {
@@ -193,7 +193,7 @@ public final class ClusterCommands {
     @Command(
             name = "move",
             description = {
-                "Split a graph or a table from its range, and give it to a Raft group",
+                "Split a table from its range, and give it to a Raft group",
                 "Reads and writes continue. Group 0 owns everything at first."
             })
     int move(
@@ -203,8 +203,6 @@ public final class ClusterCommands {
                             paramLabel = "N",
                             description = "An existing group, or the next number for a new one")
                     int group,
-            @Option(names = "--graph", paramLabel = "GRAPH", description = "Move this graph")
-                    Optional<String> graph,
             @Option(names = "--table", paramLabel = "TABLE", description = "Move this table")
                     Optional<String> table,
             @Option(
@@ -218,9 +216,7 @@ public final class ClusterCommands {
                             description = "Move the range with this first key")
                     Optional<String> range) {
         return session.answer(
-                session.node()
-                        .cluster()
-                        .move(new Cluster.Move(group, graph, table, segment, range)),
+                session.node().cluster().move(new Cluster.Move(group, table, segment, range)),
                 this::printRanges);
     }
 
@@ -282,6 +278,33 @@ public final class ClusterCommands {
         return session.answer(
                 session.node().cluster().remove(id(node)),
                 shown -> session.table(table(shown), ""));
+    }
+
+    @Command(
+            name = "upgrade",
+            description = {
+                "Make the members write the format of their new release",
+                "Run it when all have that release. They cannot go back afterwards."
+            })
+    int upgrade() {
+        return session.answer(
+                session.node().cluster().upgrade(),
+                shown -> session.print("The cluster writes format " + shown.format()));
+    }
+
+    @Command(
+            name = "rotate",
+            description = {
+                "Replace the key and the certificate of a member",
+                "Each member does this by itself every 30 days."
+            })
+    int rotate(@Parameters(paramLabel = "MEMBER", description = "Its id or address") String node) {
+        return session.answer(
+                session.node().cluster().rotateKey(id(node)),
+                key ->
+                        session.print(
+                                "%s has a key of generation %d, and the members refuse its older ones"
+                                        .formatted(key.node(), key.generation())));
     }
 
     private String id(String node) {

@@ -1,15 +1,19 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Instance;
+import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The command {@code instance list}, which shows the nodes of the fleet. */
-@Command(name = "instance", description = "List the running servers")
+/** The commands for the nodes of the fleet. */
+@Command(name = "instance", description = "List and replace the running servers")
 public final class InstanceCommands {
     private final Session session;
 
@@ -18,8 +22,24 @@ public final class InstanceCommands {
     }
 
     @Command(name = "list", description = "List the instances with their states and volumes")
-    int list() {
-        List<Instance> instances = session.node().fleet().instances();
+    int list(
+            @Option(
+                            names = "--provider",
+                            description =
+                                    "Ask the provider, which also knows spares and stopped instances")
+                    boolean ofProvider) {
+        if (ofProvider) {
+            return session.answer(session.node().machines().show(), this::print);
+        }
+        List<Instance> instances =
+                session.node()
+                        .fleet()
+                        .instances(cell ->
+                                session.terminal()
+                                        .err()
+                                        .println(
+                                                "The cell %s does not answer, so its instances are missing; see --provider"
+                                                        .formatted(cell)));
         Table table =
                 Table.of(
                         "INSTANCE",
@@ -42,5 +62,37 @@ public final class InstanceCommands {
                     OperationCommands.summary(instance.lastOperation()));
         }
         return session.answer(instances, i -> session.table(table, "There are no instances."));
+    }
+
+    private void print(Volume.Provider provider) {
+        Table table = Table.of("INSTANCE", "STATE", "ZONE", "HANDLE", "VOLUMES", "LAST OPERATION");
+        provider.instances()
+                .forEach(each ->
+                        table.row(
+                                each.id(),
+                                each.state(),
+                                each.zone(),
+                                each.handle(),
+                                String.join(", ", each.volumes()),
+                                OperationCommands.summary(each.lastOperation())));
+        session.table(table, "No instance runs with --on-volume.");
+        provider.problems().forEach(session::print);
+    }
+
+    @Command(
+            name = "replace",
+            description = {
+                "Stop an instance, and give its volume to a spare",
+                "Its graphs do not answer until the spare has started."
+            })
+    int replace(
+            @Parameters(paramLabel = "INSTANCE", description = "Its id") String instance,
+            @Option(
+                            names = "--with",
+                            paramLabel = "INSTANCE",
+                            description = "The spare; default: any in the zone")
+                    Optional<String> spare) {
+        return OperationCommands.watch(
+                session, session.node().machines().replace(instance, spare).id());
     }
 }

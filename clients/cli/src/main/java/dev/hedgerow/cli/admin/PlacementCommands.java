@@ -1,14 +1,17 @@
 package dev.hedgerow.cli.admin;
 
-import dev.hedgerow.api.Volume.Placement;
+import dev.hedgerow.api.Cell;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code placement show}, which shows the volume of a graph. */
-@Command(name = "placement", description = "Show where a graph is stored")
+/** The commands {@code placement show|explain}. */
+@Command(name = "placement", description = "Show where a graph is stored, or would be")
 public final class PlacementCommands {
     private final Session session;
 
@@ -16,22 +19,37 @@ public final class PlacementCommands {
         this.session = session;
     }
 
-    @Command(name = "show", description = "Show the volume of a graph")
-    int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        Placement placement = session.node().fleet().placement(graphAddress.graph());
-        return session.answer(
-                placement,
-                p -> {
-                    Table table =
-                            Table.of("GRAPH", "VOLUME", "INSTANCE", "STATE", ">EPOCH", "ROUTE");
-                    table.row(
-                            p.name().isEmpty() ? p.graph() : p.name(),
-                            p.volume(),
-                            p.instance().orElse(""),
-                            p.state(),
-                            Long.toString(p.epoch()),
-                            p.route().orElse(""));
-                    table.print(session.terminal());
-                });
+    @Command(name = "show", description = "Show the cell of a graph")
+    int show(@Parameters(paramLabel = "GRAPH") GraphAddress graph) {
+        Cell.Placement placement = session.node().fleet().placement(graph.graph());
+        Table table = Table.of("GRAPH", "CELL", "TIER", "STATE", ">EPOCH", "ROUTE");
+        table.row(
+                placement.name(),
+                placement.cell(),
+                placement.tier(),
+                placement.state()
+                        + placement.destination().map(" to "::concat).orElse("")
+                        + placement.parent().map(", below "::concat).orElse(""),
+                Long.toString(placement.epoch()),
+                String.join(", ", placement.route()));
+        return session.answer(placement, _ -> table.print(session.terminal()));
+    }
+
+    @Command(
+            name = "explain",
+            description = "Show which cell would get a new graph, and why the others would not")
+    int explain(@Parameters(paramLabel = "NAME") String name, @Mixin PlacementOptions where) {
+        Cell.Explanation explanation = session.node().fleet().explain(name, where.requirements());
+        Table table = Table.of("CELL", ">GRAPHS", ">FREE", "VERDICT");
+        for (Cell.Candidate each : explanation.candidates()) {
+            boolean isChosen = explanation.chosen().equals(Optional.of(each.cell()));
+            table.row(
+                    each.cell(),
+                    TextFormat.count(each.graphs()),
+                    TextFormat.bytes(each.freeBytes()),
+                    each.refusal()
+                            .orElse(isChosen ? "chosen: no other has a lower load" : "eligible"));
+        }
+        return session.answer(explanation, _ -> table.print(session.terminal()));
     }
 }

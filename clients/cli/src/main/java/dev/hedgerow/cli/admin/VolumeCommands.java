@@ -5,11 +5,15 @@ import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.Machines;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** The command {@code volume list}, which shows the disks that store graphs. */
-@Command(name = "volume", description = "List the disks that store graphs")
+/** The commands for the disks that store graphs. */
+@Command(name = "volume", description = "List, create and grow the disks that store graphs")
 public final class VolumeCommands {
     private final Session session;
 
@@ -18,8 +22,23 @@ public final class VolumeCommands {
     }
 
     @Command(name = "list", description = "List the volumes with their size and instance")
-    int list() {
-        List<Volume> volumes = session.node().fleet().volumes();
+    int list(
+            @Option(
+                            names = "--provider",
+                            description = "Ask the provider, which also knows snapshots")
+                    boolean ofProvider) {
+        if (ofProvider) {
+            return session.answer(session.node().machines().show(), this::print);
+        }
+        List<Volume> volumes =
+                session.node()
+                        .fleet()
+                        .volumes(cell ->
+                                session.terminal()
+                                        .err()
+                                        .println(
+                                                "The cell %s does not answer, so its volumes are missing; see --provider"
+                                                        .formatted(cell)));
         Table table =
                 Table.of(
                         "VOLUME",
@@ -42,5 +61,74 @@ public final class VolumeCommands {
                     OperationCommands.summary(volume.lastOperation()));
         }
         return session.answer(volumes, v -> session.table(table, "There are no volumes."));
+    }
+
+    private void print(Volume.Provider provider) {
+        Table table =
+                Table.of("VOLUME", "CELL", "ZONE", ">GIB", ">EPOCH", "INSTANCE", "LAST OPERATION");
+        for (Volume.Disk each : provider.volumes()) {
+            table.row(
+                    each.id(),
+                    each.cell().orElse(""),
+                    each.zone(),
+                    Integer.toString(each.gibibytes()),
+                    Long.toString(each.epoch()),
+                    each.instance().orElse(""),
+                    OperationCommands.summary(each.lastOperation()));
+        }
+        session.table(table, "The provider has no volumes.");
+        for (Volume.Disk disk : provider.volumes()) {
+            for (Volume.Snapshot each : disk.snapshots()) {
+                session.print(
+                        "Snapshot %s of %s, %s, %s: %s"
+                                .formatted(
+                                        each.name(),
+                                        disk.id(),
+                                        TextFormat.moment(Optional.of(each.createdAt())),
+                                        each.state(),
+                                        each.handle()));
+            }
+        }
+        provider.problems().forEach(session::print);
+    }
+
+    @Command(name = "create", description = "Create the volume of a new cell")
+    int create(
+            @Parameters(
+                            paramLabel = "INSTANCE",
+                            description = "Started with --on-volume and --cell-token")
+                    String instance,
+            @Option(
+                            names = "--size",
+                            required = true,
+                            paramLabel = "GIB",
+                            description = "Its size in GiB")
+                    int size) {
+        return OperationCommands.watch(
+                session, session.node().machines().createVolume(instance, size).id());
+    }
+
+    @Command(name = "grow", description = "Make a volume larger while its cell runs")
+    int grow(
+            @Parameters(paramLabel = "VOLUME", description = "Its id") String volume,
+            @Option(
+                            names = "--size",
+                            required = true,
+                            paramLabel = "GIB",
+                            description = "Its size in GiB")
+                    int size) {
+        return OperationCommands.watch(session, session.node().machines().grow(volume, size).id());
+    }
+
+    @Command(name = "snapshot", description = "Create or delete a snapshot of a volume")
+    int snapshot(
+            @Parameters(paramLabel = "VOLUME", description = "Its id") String volume,
+            @Parameters(paramLabel = "NAME", description = "Of the snapshot") String name,
+            @Option(names = "--delete", description = "Delete it") boolean deletes) {
+        Machines machines = session.node().machines();
+        return OperationCommands.watch(
+                session,
+                (deletes ? machines.deleteSnapshot(volume, name) : machines.snapshot(volume, name))
+                        .id());
     }
 }

@@ -28,7 +28,9 @@ public final class ScheduleCommands {
     int set(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
             @Parameters(paramLabel = "NAME") String name,
-            @Parameters(paramLabel = "ACTION", description = "refresh, promote, warm or compact")
+            @Parameters(
+                            paramLabel = "ACTION",
+                            description = "refresh, promote, warm, compact or backup")
                     String action,
             @Option(
                             names = "--every",

@@ -32,7 +32,7 @@ public final class WebhookCommands {
                             required = true,
                             split = ",",
                             description =
-                                    "operation.failed, source.failed, graph.stale, branch.committed, review.opened, review.returned, review.merged or review.closed")
+                                    "operation.failed, source.failed, instance.replaced, graph.stale, branch.committed, review.opened, review.returned, review.merged or review.closed")
                     List<String> events,
             @Option(
                             names = "--graph",

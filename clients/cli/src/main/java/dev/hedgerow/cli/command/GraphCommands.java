@@ -7,6 +7,7 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.cli.admin.PlacementOptions;
 import dev.hedgerow.cli.imports.GraphConversion;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -53,18 +55,20 @@ public final class GraphCommands {
             @Parameters(arity = "0..1", paramLabel = "FILE.pg", description = SCHEMA)
                     Optional<Path> file,
             @Option(names = "--schema", paramLabel = "FILE.pg", description = "The same")
-                    Optional<Path> option)
+                    Optional<Path> option,
+            @Mixin PlacementOptions where)
             throws IOException {
         var graphs = session.node().graphs();
         Optional<Path> schema = file.or(() -> option).map(_ -> InputFiles.schema(file, option));
+        Optional<String> text =
+                schema.isEmpty() ? Optional.empty() : Optional.of(InputFiles.text(schema.get()));
         Graph graph =
-                schema.isEmpty()
-                        ? graphs.create(name)
-                        : graphs.create(
+                graphs.create(
+                        new Graph.CreateGraph(
                                 name,
-                                InputFiles.text(schema.get()),
-                                schema.get().getFileName().toString(),
-                                null);
+                                text,
+                                schema.map(path -> path.getFileName().toString()),
+                                where.requirements()));
         return session.answer(
                 graph,
                 g -> {
@@ -120,12 +124,13 @@ public final class GraphCommands {
         if (deleted) {
             return listDeleted(pattern);
         }
-        List<Graph> graphs = session.node().graphs().all(pattern);
+        Graph.Page all = session.node().graphs().whole(pattern);
+        all.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
         return session.answer(
-                new Graph.Page(graphs, Optional.empty()),
+                all,
                 _ ->
                         session.table(
-                                table(graphs),
+                                table(all.graphs()),
                                 pattern.map("No graph matches '%s'."::formatted)
                                         .orElse("There are no graphs.")));
     }
@@ -153,7 +158,9 @@ public final class GraphCommands {
             table.row(
                     graph.name(),
                     CellFormat.totals(graph.counts()),
-                    graph.freshness().map(GraphCommands::freshness).orElse(""),
+                    graph.hibernated()
+                            ? "hibernated"
+                            : graph.freshness().map(GraphCommands::freshness).orElse(""),
                     graph.commit(),
                     TextFormat.moment(graph.createdAt()));
         }
@@ -169,6 +176,9 @@ public final class GraphCommands {
     @Command(name = "show", description = "Show a graph")
     int show(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         Graph graph = session.node().graph(graphAddress.graph()).show();
+        if (graph.hibernated()) {
+            return session.answer(graph, _ -> session.table(table(List.of(graph)), ""));
+        }
         var shown = new Shown(graph, session.node().graphs().storage(graph.id()));
         return session.answer(shown, _ -> print(graph, shown.storage()));
     }
@@ -237,6 +247,36 @@ public final class GraphCommands {
     int compact(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         return OperationCommands.watch(
                 session, session.node().graphs().compact(graphAddress.graph()).id());
+    }
+
+    @Command(
+            name = "move",
+            description = "Move a graph with its history and subgraphs to another cell")
+    int move(
+            @Parameters(paramLabel = "GRAPH") GraphAddress address,
+            @Option(names = "--to", required = true, paramLabel = "CELL", description = "Its name")
+                    String cell,
+            @Option(names = "--dry-run", description = "Only check the move") boolean isDryRun) {
+        var graphs = session.node().graphs();
+        if (!isDryRun) {
+            return OperationCommands.watch(session, graphs.move(address.graph(), cell).id());
+        }
+        Graph.MovePlan plan = graphs.previewMove(address.graph(), cell);
+        String what = String.join(", ", plan.graphs()) + ": " + TextFormat.bytes(plan.bytes());
+        String text = "%s would move from %s to %s".formatted(what, plan.from(), plan.to());
+        return session.answer(plan, _ -> session.print(text));
+    }
+
+    @Command(name = "hibernate", description = "Keep a graph in the archive until its next request")
+    int hibernate(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
+        return OperationCommands.watch(
+                session, session.node().graphs().hibernate(address.graph()).id());
+    }
+
+    @Command(name = "wake", description = "Wake a hibernated graph ahead of its next request")
+    int wake(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
+        Graph graph = session.node().graphs().wake(address.graph());
+        return session.answer(graph, _ -> session.print(graph.name() + " is awake"));
     }
 
     private static String describe(Operation operation) {
@@ -434,5 +474,14 @@ public final class GraphCommands {
                         session.print(
                                 "Deleted graph %s; 'graph undelete' brings it back within seven days"
                                         .formatted(name)));
+    }
+
+    static String offline(List<Graph.Offline> graphs) {
+        return "%s offline: no answer from the cells %s"
+                .formatted(
+                        TextFormat.plural(graphs.size(), "graph"),
+                        String.join(
+                                ", ",
+                                graphs.stream().map(Graph.Offline::cell).distinct().toList()));
     }
 }

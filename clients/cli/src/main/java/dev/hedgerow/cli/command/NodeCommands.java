@@ -8,8 +8,8 @@ import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.kernel.Failure;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -32,40 +32,60 @@ public final class NodeCommands {
         HedgerowClient node = session.node();
         NodeStatus.Version version = node.node().version();
         NodeStatus.Health health = node.node().ready();
-        List<Graph> graphs = node.graphs().all();
-        Operation.Page inFlight =
-                node.operations()
-                        .list(
-                                Optional.empty(),
-                                Optional.of("in-flight"),
-                                Optional.of(IN_FLIGHT),
-                                Optional.empty());
+        Graph.Page graphs = node.graphs().whole(Optional.empty());
+        graphs.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
+        Optional<Operation.Page> inFlight = inFlight(node);
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("url", node.address().url().toString());
         all.put("version", version);
         all.put("health", health);
-        all.put("graphs", graphs);
-        all.put("inFlight", inFlight.operations());
-        return session.answer(
-                all,
-                a -> {
-                    session.print(
-                            "%s is %s: hedgerow %s, up since %s"
-                                    .formatted(
-                                            node.address().url(),
-                                            health.status(),
-                                            version.version(),
-                                            TextFormat.moment(version.startedAt())));
-                    session.print("");
-                    session.table(GraphCommands.table(graphs), "There are no graphs.");
-                    session.print("");
-                    session.table(
-                            OperationCommands.table(inFlight.operations()),
-                            "No operations are running.");
-                    if (inFlight.next().isPresent()) {
-                        session.print("and more; 'hedgerow operation list --in-flight' lists them");
-                    }
-                });
+        all.put("graphs", graphs.graphs());
+        graphs.offline().ifPresent(offline -> all.put("offline", offline));
+        inFlight.ifPresent(page -> all.put("inFlight", page.operations()));
+        int code =
+                session.answer(
+                        all,
+                        _ -> {
+                            session.print(
+                                    "%s is %s: hedgerow %s, up since %s"
+                                            .formatted(
+                                                    node.address().url(),
+                                                    health.status(),
+                                                    version.version(),
+                                                    TextFormat.moment(version.startedAt())));
+                            session.print("");
+                            session.table(
+                                    GraphCommands.table(graphs.graphs()), "There are no graphs.");
+                            session.print("");
+                            inFlight.ifPresent(this::print);
+                        });
+        return inFlight.isPresent() ? code : Failure.Kind.UNAVAILABLE.exitCode();
+    }
+
+    /** Empty while a cell does not answer. */
+    private Optional<Operation.Page> inFlight(HedgerowClient node) {
+        try {
+            return Optional.of(
+                    node.operations()
+                            .list(
+                                    Optional.empty(),
+                                    Optional.of("in-flight"),
+                                    Optional.of(IN_FLIGHT),
+                                    Optional.empty()));
+        } catch (ClientException e) {
+            if (e.kind() != Failure.Kind.UNAVAILABLE) {
+                throw e;
+            }
+            session.terminal().err().println("The running operations are unknown. " + e.detail());
+            return Optional.empty();
+        }
+    }
+
+    private void print(Operation.Page inFlight) {
+        session.table(OperationCommands.table(inFlight.operations()), "No operations are running.");
+        if (inFlight.next().isPresent()) {
+            session.print("and more; 'hedgerow operation list --in-flight' lists them");
+        }
     }
 
     @Command(name = "version", description = "Show the version of this command and of the server")

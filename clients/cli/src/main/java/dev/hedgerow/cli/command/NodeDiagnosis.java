@@ -70,8 +70,8 @@ final class NodeDiagnosis {
         version(version);
         if (ready(node) && access(node)) {
             cluster(node);
-            graphs(node);
-            node.sources().list().forEach(this::source);
+            acrossCells("graphs", () -> graphs(node));
+            acrossCells("sources", () -> node.sources().list().forEach(this::source));
             operations(node);
             volumes(node);
         }
@@ -223,8 +223,15 @@ final class NodeDiagnosis {
     }
 
     private void graphs(HedgerowClient node) {
-        List<Graph> graphs = node.graphs().all();
+        Graph.Page page = node.graphs().whole(Optional.empty());
+        List<Graph> graphs = page.graphs();
         int before = findings.size();
+        page.offline()
+                .ifPresent(offline ->
+                        bad(
+                                "graphs",
+                                GraphCommands.offline(offline),
+                                "start the nodes of these cells; see 'hedgerow cell list'"));
         for (Graph graph : graphs) {
             graph.freshness().ifPresent(fresh -> graph(graph.name(), fresh));
         }
@@ -314,6 +321,18 @@ final class NodeDiagnosis {
             warn(check, room, "free disk space, or delete graphs");
         } else {
             good(check, room);
+        }
+    }
+
+    /** A silent cell is a finding, and does not end the diagnosis. */
+    private void acrossCells(String check, Runnable look) {
+        try {
+            look.run();
+        } catch (ClientException e) {
+            if (e.kind() != Failure.Kind.UNAVAILABLE) {
+                throw e;
+            }
+            bad(check, e.detail(), "start the nodes of that cell");
         }
     }
 }

@@ -44,6 +44,7 @@ public final class OperationCommands {
                 session.node()
                         .operations()
                         .list(graph, state, Optional.of(limit), Optional.empty());
+        session.warnOfSilent(page.silentCells());
         return session.answer(
                 page, p -> session.table(table(p.operations()), "There are no operations."));
     }

@@ -50,7 +50,7 @@ public final class TokenCommands {
                             names = "--graph",
                             paramLabel = "GRAPH",
                             description =
-                                    "A graph that it can access; can be repeated; default: all")
+                                    "A graph that it can access, or a pattern such as 'cust/*'; can be repeated; default: all")
                     @Nullable List<String> graphs,
             @Option(
                             names = "--branches",
@@ -115,6 +115,13 @@ public final class TokenCommands {
             @Parameters(paramLabel = "TOKEN", description = "Its id, from 'hedgerow token list'")
                     String id) {
         Token.Revoked revoked = session.node().tokens().revoke(id);
+        revoked.unconfirmed()
+                .ifPresent(nodes ->
+                        session.terminal()
+                                .err()
+                                .printf(
+                                        "Not confirmed by %s. They refuse the token after registry-grace at the latest.%n",
+                                        String.join(", ", nodes)));
         return session.answer(
                 revoked, r -> session.print("Revoked %s of %s".formatted(r.id(), r.name())));
     }

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes of a cluster on this machine, each a process with its own data folder. */
@@ -118,15 +117,7 @@ final class DemoCluster implements DemoNodes {
 
     @Override
     public void printSummary() {
-        demoOutput.line("The servers keep running; their data is in %s.".formatted(folder));
-        demoOutput.line("Try:   hedgerow cluster status");
-        demoOutput.line(
-                "Stop:  kill %s"
-                        .formatted(
-                                nodes.stream()
-                                        .map(node -> Long.toString(node.pid()))
-                                        .collect(Collectors.joining(" "))));
-        nodes.getFirst().consoleLink().ifPresent(demoOutput::console);
+        DemoNodes.printSummary(demoOutput, folder, "cluster status", nodes);
     }
 
     @Override

@@ -57,18 +57,28 @@ public final class DemoCommand {
                             names = "--agent",
                             description =
                                     "Show an agent that builds and searches a memory on its branch")
-                    boolean agent)
+                    boolean agent,
+            @Option(
+                            names = "--fleet",
+                            description =
+                                    "Spread graphs over three cells, move one, and replace an instance")
+                    boolean fleet)
             throws IOException {
+        if (fleet && count != 1) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST, "--fleet has cells of one node: leave --nodes out");
+        }
         if (count != 1 && count != CLUSTER) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "The demo runs with 1 or %d nodes, not with %d".formatted(CLUSTER, count));
         }
-        play(count, port, agent, exit);
+        play(count, fleet, port, agent, exit);
         return 0;
     }
 
-    private void play(int count, int port, boolean agent, boolean exit) throws IOException {
+    private void play(int count, boolean fleet, int port, boolean agent, boolean exit)
+            throws IOException {
         Path home = home();
         Path folder = folder();
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
@@ -77,9 +87,11 @@ public final class DemoCommand {
         Path data =
                 options.data.isPresent() ? folder : Files.createDirectory(folder.resolve("data"));
         DemoNodes nodes =
-                count == 1
-                        ? new SingleNode(demoOutput, launcher, data, port, environment)
-                        : new DemoCluster(demoOutput, launcher, data, environment);
+                fleet
+                        ? new DemoFleet(demoOutput, launcher, data, port, environment)
+                        : count == 1
+                                ? new SingleNode(demoOutput, launcher, data, port, environment)
+                                : new DemoCluster(demoOutput, launcher, data, environment);
         boolean keepRunning = false;
         try {
             var script =

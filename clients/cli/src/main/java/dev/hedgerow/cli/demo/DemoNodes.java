@@ -1,7 +1,11 @@
 package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.NodeProcess;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The nodes of the demo, and the steps that end one of them. */
 interface DemoNodes {
@@ -21,4 +25,15 @@ interface DemoNodes {
 
     /** Prints how to go on with nodes that keep running. */
     void printSummary();
+
+    static void printSummary(DemoOutput out, Path folder, String command, List<NodeProcess> nodes) {
+        out.line("The servers keep running; their data is in %s.".formatted(folder));
+        out.line("Try:   hedgerow " + command);
+        out.line(
+                "Stop:  kill "
+                        + nodes.stream()
+                                .map(node -> Long.toString(node.pid()))
+                                .collect(Collectors.joining(" ")));
+        nodes.getFirst().consoleLink().ifPresent(out::console);
+    }
 }

@@ -31,7 +31,7 @@ public final class HelpLayout {
                     new Section("DynamoDB API", "table key"),
                     new Section(
                             "Servers",
-                            "doctor config backup cluster operation instance volume placement"),
+                            "doctor config backup cluster operation instance volume placement cell fleet tier tenant"),
                     new Section("Shell", "completion"));
 
     private static final String FIRST_STEPS =

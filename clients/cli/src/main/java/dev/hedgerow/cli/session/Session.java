@@ -6,6 +6,7 @@ import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,5 +96,15 @@ public final class Session {
         } else {
             table.print(terminal);
         }
+    }
+
+    /** Says on standard error which cells are missing in a list. */
+    public void warnOfSilent(Optional<List<String>> cells) {
+        cells.ifPresent(names ->
+                terminal()
+                        .err()
+                        .println(
+                                "The list is incomplete: no answer from the cells "
+                                        + String.join(", ", names)));
     }
 }

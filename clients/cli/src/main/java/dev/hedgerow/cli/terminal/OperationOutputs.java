@@ -17,6 +17,15 @@ public final class OperationOutputs {
                         : JsonOutput.MAPPER.valueToTree(operation.output());
         if (output != null && operation.kind().equals("erase")) {
             printErasure(terminal, output);
+        } else if (output != null && output.has("findings")) {
+            printFindings(terminal, output);
+        } else if (output != null && output.path("moved").isNumber()) {
+            terminal.out()
+                    .println("Moved " + TextFormat.plural(output.path("moved").asLong(), "graph"));
+        } else if (output != null && operation.kind().equals("replace-instance")) {
+            printReplacement(terminal, output);
+        } else if (output != null && operation.kind().equals("create-volume")) {
+            terminal.out().println("The cell runs on " + output.path("volume").asString());
         } else if (output != null && operation.kind().equals("export")) {
             terminal.out()
                     .printf(
@@ -45,7 +54,8 @@ public final class OperationOutputs {
     }
 
     private static boolean isEmpty(JsonNode report) {
-        return report.path("removed").path("row versions").asLong(0) == 0;
+        return !report.path("erased").asString().equals("the graph")
+                && report.path("removed").path("row versions").asLong(0) == 0;
     }
 
     private static void printErasure(Terminal terminal, JsonNode report) {
@@ -80,5 +90,46 @@ public final class OperationOutputs {
                                                         .formatted(
                                                                 copy.path("kind").asString(),
                                                                 copy.path("detail").asString()))));
+    }
+
+    private static void printFindings(Terminal terminal, JsonNode report) {
+        for (JsonNode finding : report.path("findings")) {
+            terminal.out()
+                    .printf(
+                            "%s: %s%n",
+                            finding.path("subject").asString(),
+                            TextFormat.plain(finding.path("problem").asString()));
+            finding.path("repair")
+                    .stringValueOpt()
+                    .ifPresent(repair ->
+                            terminal.out()
+                                    .printf(
+                                            "  %s %s%n",
+                                            finding.path("applied").asBoolean()
+                                                    ? "done:"
+                                                    : "--apply would",
+                                            repair));
+        }
+        terminal.out()
+                .printf(
+                        "Compared %s: %s, %d deferred%n",
+                        TextFormat.plural(report.path("graphs").asLong(), "graph"),
+                        TextFormat.plural(report.path("open").asLong(), "open finding"),
+                        report.path("deferred").asLong());
+    }
+
+    private static void printReplacement(Terminal terminal, JsonNode report) {
+        terminal.out()
+                .printf(
+                        "%s serves %s of the cell %s%n",
+                        report.path("instance").asString(),
+                        TextFormat.plural(report.path("updated").asLong(), "graph"),
+                        report.path("cell").asString());
+        report.path("unplacedGraphs")
+                .forEach(id ->
+                        terminal.out()
+                                .println(
+                                        id.asString()
+                                                + " is on the volume, but not placed there: see 'hedgerow fleet reconcile'"));
     }
 }

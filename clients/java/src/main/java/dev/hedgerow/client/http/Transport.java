@@ -35,6 +35,7 @@ public final class Transport {
             Set.of(
                     Failure.NOT_READY.code(),
                     Failure.SHUTTING_DOWN.code(),
+                    Failure.MOVED.code(),
                     Failure.OVERLOADED.code());
     private static final String KEY = "Idempotency-Key";
     private static final String PROBLEM = "application/problem+json";

@@ -2,19 +2,10 @@ package dev.hedgerow.fleet.decide;
 
 import dev.hedgerow.kernel.Failpoints;
 
-/** Failpoints in the procedures that place graphs and attach volumes. */
-public record FleetFailpoints(
-        Failpoints<Allocate> allocate, Failpoints<Attach> attach, Failpoints<Remove> remove) {
+/** Failpoints in the procedures that attach and detach volumes. */
+public record FleetFailpoints(Failpoints<Attach> attach) {
     public static FleetFailpoints none() {
-        return new FleetFailpoints(Failpoints.none(), Failpoints.none(), Failpoints.none());
-    }
-
-    public enum Allocate {
-        CHOSEN,
-        ROW_WRITTEN,
-        SLOT_TAKEN,
-        INDEXED,
-        COMMITTED
+        return new FleetFailpoints(Failpoints.none());
     }
 
     public enum Attach {
@@ -23,10 +14,5 @@ public record FleetFailpoints(
         RECORDED,
         DETACHING_RECORDED,
         PROVIDER_DETACHED
-    }
-
-    public enum Remove {
-        TOMBSTONE_WRITTEN,
-        FILES_REMOVED
     }
 }

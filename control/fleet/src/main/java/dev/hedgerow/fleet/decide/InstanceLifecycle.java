@@ -3,14 +3,17 @@ package dev.hedgerow.fleet.decide;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.InstanceState;
+import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.registry.FieldLimits;
 import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.RegistryRowCodec;
+import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -94,15 +97,18 @@ public final class InstanceLifecycle {
 
     private static Instance alive(Transaction tx, Instance row) {
         return switch (row.state()) {
-            case READY, CORDONED, DRAINING -> row;
+            case READY -> row;
             case JOINING, LOST, RETIRED -> InstanceRows.put(tx, row.in(InstanceState.READY));
         };
     }
 
-    public Instance become(InstanceId id, InstanceState to) {
-        return store.transact(tx -> {
-            Instance row = InstanceRows.require(tx, id);
-            return row.state() == to ? row : InstanceRows.put(tx, row.in(to));
+    public void retire(InstanceId id) {
+        store.transact(tx -> {
+            InstanceRows.find(tx, id)
+                    .filter(row -> row.state() != InstanceState.RETIRED)
+                    .ifPresent(row -> InstanceRows.put(tx, row.in(InstanceState.RETIRED)));
+            VolumeRows.of(tx, id).forEach(volume -> VolumeRows.put(tx, volume.lost().retired()));
+            return id;
         });
     }
 
@@ -130,5 +136,19 @@ public final class InstanceLifecycle {
         }
         InstanceRows.put(tx, row.in(InstanceState.LOST));
         return true;
+    }
+
+    public void takeOver(VolumeId id, InstanceId successor) {
+        store.transact(tx -> {
+            Volume volume = VolumeRows.require(tx, id);
+            volume.instance()
+                    .filter(holder -> !holder.equals(successor))
+                    .ifPresent(holder -> {
+                        InstanceRows.put(
+                                tx, InstanceRows.require(tx, holder).in(InstanceState.RETIRED));
+                        VolumeRows.put(tx, volume.lost().available());
+                    });
+            return id;
+        });
     }
 }

@@ -2,8 +2,8 @@ package dev.hedgerow.fleet.decide;
 
 import dev.hedgerow.fleet.Attachment;
 import dev.hedgerow.fleet.Instance;
-import dev.hedgerow.fleet.Route;
 import dev.hedgerow.fleet.Volume;
+import dev.hedgerow.fleet.VolumeDescription;
 import dev.hedgerow.fleet.VolumeProvider;
 import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.fleet.VolumeSpec;
@@ -13,13 +13,13 @@ import dev.hedgerow.fleet.registry.RegistryRowCodec;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,20 +206,37 @@ public final class VolumeLifecycle {
         return Optional.ofNullable(here.get(id));
     }
 
+    public List<String> discrepancies() {
+        var found = new ArrayList<String>();
+        for (VolumeId id : here()) {
+            Volume row = store.transact(tx -> VolumeRows.require(tx, id));
+            try {
+                VolumeDescription disk = provider.describe(id);
+                if (disk.epoch() != row.epoch() || !disk.instance().equals(row.instance())) {
+                    found.add(
+                            "The manifest of %s has the epoch %d, and its row %d: restart its node"
+                                    .formatted(id, disk.epoch(), row.epoch()));
+                }
+            } catch (HedgerowException e) {
+                found.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return found;
+    }
+
     public List<VolumeId> here() {
         return here.keySet().stream().sorted().toList();
     }
 
-    public Path folder(Route route, GraphId graph) {
-        return here(route.volume())
-                .filter(attachment -> attachment.epoch() == route.epoch())
+    public Path folder(Volume volume) {
+        return here(volume.id())
+                .filter(attachment -> attachment.epoch() == volume.epoch())
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.STALE_EPOCH,
-                                ("volume %s of graph %s is not attached here "
-                                                + "under epoch %d; locate the graph again")
-                                        .formatted(route.volume(), graph, route.epoch())))
-                .folder(graph);
+                                "volume %s is not attached here under epoch %d; attach it again"
+                                        .formatted(volume.id(), volume.epoch())))
+                .root();
     }
 
     public void close() {

@@ -1,7 +1,5 @@
 package dev.hedgerow.fleet.registry;
 
-import dev.hedgerow.fleet.Owner;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Key;
@@ -18,7 +16,6 @@ public final class Keys {
 
     static final KeyRange INSTANCES = below("instance");
     static final KeyRange VOLUMES = below("volume");
-    public static final KeyRange PLACEMENTS = below("placement");
 
     private Keys() {}
 
@@ -46,61 +43,12 @@ public final class Keys {
         return FLEET.key("tier-volume", tier, id.value());
     }
 
-    public static KeyRange volumesOfTier(String tier) {
-        return below("tier-volume", tier);
-    }
-
     public static Key instanceVolume(InstanceId instance, VolumeId id) {
         return FLEET.key("instance-volume", instance.value(), id.value());
     }
 
     static KeyRange volumesOf(InstanceId instance) {
         return below("instance-volume", instance.value());
-    }
-
-    public static Key placement(GraphId graph) {
-        return FLEET.key("placement", graph.value());
-    }
-
-    public static Key volumeGraph(VolumeId volume, boolean subgraph, GraphId graph) {
-        return FLEET.key("volume-graph", volume.value(), subgraph, graph.value());
-    }
-
-    static Key graphCount(VolumeId volume) {
-        return FLEET.key("volume-graphs", volume.value());
-    }
-
-    static Key promisedBytes(VolumeId volume) {
-        return FLEET.key("volume-promised", volume.value());
-    }
-
-    static Key graphCount(InstanceId instance) {
-        return FLEET.key("instance-graphs", instance.value());
-    }
-
-    /** Graphs with a slot, and subgraphs. */
-    public static KeyRange graphsOn(VolumeId volume) {
-        return below("volume-graph", volume.value());
-    }
-
-    public static KeyRange slotsOf(VolumeId volume) {
-        return below("volume-graph", volume.value(), false);
-    }
-
-    public static Key parentGraph(GraphId parent, GraphId graph) {
-        return FLEET.key("parent-graph", parent.value(), graph.value());
-    }
-
-    public static KeyRange subgraphsOf(GraphId parent) {
-        return below("parent-graph", parent.value());
-    }
-
-    public static Key ownerGraph(Owner owner, GraphId graph) {
-        return FLEET.key("owner-graph", owner.tenant(), owner.name(), graph.value());
-    }
-
-    public static KeyRange graphsOf(Owner owner) {
-        return below("owner-graph", owner.tenant(), owner.name());
     }
 
     /** The last element of an index key, which is an id. */

@@ -71,7 +71,7 @@ public final class VolumeRows {
     public static Volume put(Transaction tx, Volume volume) {
         Optional<InstanceId> before = find(tx, volume.id()).flatMap(Volume::instance);
         if (!volume.instance().equals(before)) {
-            GraphCounters.move(tx, volume.id(), before, volume.instance());
+
             before.ifPresent(holder -> tx.delete(Keys.instanceVolume(holder, volume.id())));
         }
         volume.instance()

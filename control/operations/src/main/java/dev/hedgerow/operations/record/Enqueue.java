@@ -26,10 +26,12 @@ public final class Enqueue {
     private static final Duration ATTACHED_TIME = Duration.ofDays(7);
 
     private final Ids ids;
+    private final int cell;
     private final Records records;
     private final TargetQueues targetQueues;
 
-    public Enqueue(Environment environment, Records records, TargetQueues targetQueues) {
+    public Enqueue(int cell, Environment environment, Records records, TargetQueues targetQueues) {
+        this.cell = cell;
         this.ids = new Ids(environment);
         this.records = records;
         this.targetQueues = targetQueues;
@@ -105,7 +107,7 @@ public final class Enqueue {
         Instant now = records.now();
         var waiting =
                 new Operation(
-                        ids.operation(),
+                        ids.operation(cell),
                         work,
                         origin,
                         now,

@@ -50,7 +50,7 @@ public final class Json {
         return MAPPER.writeValueAsBytes(value);
     }
 
-    static <T> T read(String what, byte[] json, Class<T> type) {
+    public static <T> T read(String what, byte[] json, Class<T> type) {
         return read(what, new String(json, StandardCharsets.UTF_8), type);
     }
 

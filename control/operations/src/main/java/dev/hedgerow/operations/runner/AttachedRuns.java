@@ -9,7 +9,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.AttachedOperation;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationError;
-import dev.hedgerow.operations.Progress;
+import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.operations.record.Json;
 import dev.hedgerow.operations.record.Keys;
@@ -107,8 +107,8 @@ public final class AttachedRuns {
         }
 
         @Override
-        public Progress progress() {
-            return steps.progress();
+        public Steps steps() {
+            return steps;
         }
 
         @Override

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * The working memory of all queries and imports. One owner can take half of it. The last eighth is
@@ -18,6 +19,7 @@ final class MemoryPool {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Long> held = new HashMap<>();
     private long used;
+    private volatile LongSupplier cap = () -> 0;
 
     MemoryPool(long total) {
         this.total = total;
@@ -25,7 +27,12 @@ final class MemoryPool {
 
     /** The most bytes of one owner. */
     long share() {
-        return total / 2;
+        long most = cap.getAsLong();
+        return most == 0 ? total / 2 : Math.min(most, total / 2);
+    }
+
+    void cap(LongSupplier bytes) {
+        cap = bytes;
     }
 
     /**

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,11 @@ public final class WorkScheduler {
     /** The most bytes of one owner. */
     public long share() {
         return pool.share();
+    }
+
+    /** Lowers {@link #share} while the supplier returns more than 0. */
+    public void cap(LongSupplier bytes) {
+        pool.cap(bytes);
     }
 
     /** The bytes of working memory in use. */

@@ -59,8 +59,14 @@ final class DumpLines {
 
         void add(Tuple record) {
             // the concatenation of encoded tuples is the encoding of their elements
-            page.writeBytes(Tuple.of(record).encode());
-            if (page.size() >= PAGE_BYTES) {
+            byte[] encoded = Tuple.of(record).encode();
+            page.writeBytes(encoded);
+            // content-defined ends (Muthitacharoen et al., LBFS, SOSP 2001), so backups share
+            // unchanged pages
+            var hash = new CRC32C();
+            hash.update(encoded);
+            boolean mayEnd = hash.getValue() % (PAGE_BYTES / 4) < encoded.length;
+            if (page.size() >= (mayEnd ? PAGE_BYTES / 4 : PAGE_BYTES)) {
                 flush();
             }
         }

@@ -73,6 +73,7 @@ public final class DumpWriter {
             // garbage collection has continued, up to the horizon that the graph has now
             try (var later = store.snapshot()) {
                 Store.Scope scope = scope(later, context);
+                requireUnmoved(context, now);
                 if (ErasedRows.edits(later, context.id()) != ErasedRows.edits(now, context.id())) {
                     throw HedgerowException.of(
                             Failure.LOCKED,
@@ -125,5 +126,13 @@ public final class DumpWriter {
 
     private static byte[] suffix(Key key, Key prefix) {
         return Arrays.copyOfRange(key.bytes(), prefix.bytes().length, key.bytes().length);
+    }
+
+    private static void requireUnmoved(GraphContext context, Reader begin) {
+        if (context.store().transfers().wasFenced(context.keys(), begin.stamp())) {
+            throw HedgerowException.of(
+                    Failure.LOCKED,
+                    "The graph was moved or hibernated during its dump: repeat the dump");
+        }
     }
 }

@@ -33,18 +33,13 @@ public final class GraphKeys {
         return KeyRange.below(GRAPH, Tuple.of("name", tenant));
     }
 
-    static KeyRange names() {
+    /** The graph that had the name when it moved away. */
+    public static Key released(String tenant, String name) {
+        return GRAPH.key("released", tenant, name);
+    }
+
+    public static KeyRange names() {
         return KeyRange.below(GRAPH, Tuple.of("name"));
-    }
-
-    /** The number of a tenant's graphs. */
-    public static Key graphCount(String tenant) {
-        return GRAPH.key("graphs", tenant);
-    }
-
-    /** The number of a tenant's graphs that an actor has created. */
-    public static Key graphCount(String tenant, String actor) {
-        return GRAPH.key("graphs", tenant, actor);
     }
 
     public static Tuple graph(GraphId graph) {

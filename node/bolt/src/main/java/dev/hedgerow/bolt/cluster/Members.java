@@ -101,7 +101,21 @@ public final class Members {
         return writer(addresses(), graph)
                 .map(InstanceId::new)
                 .filter(writer -> !writer.equals(cluster.self()))
-                .flatMap(writer -> Tunnel.open(cluster.peers(), writer, login, environment));
+                .flatMap(writer -> open(writer, login));
+    }
+
+    private Optional<Tunnel> open(InstanceId member, Login login) {
+        try {
+            return Optional.of(
+                    Tunnel.open(
+                            (service, request, timeout) ->
+                                    cluster.peers().request(member, service, request, timeout),
+                            member.value(),
+                            login,
+                            environment));
+        } catch (HedgerowException _) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -3,15 +3,12 @@ package dev.hedgerow.bolt.cluster;
 import dev.hedgerow.bolt.cluster.TunnelRequest.Operation;
 import dev.hedgerow.bolt.session.Link;
 import dev.hedgerow.bolt.session.Login;
-import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.InstanceId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -26,36 +23,35 @@ public final class Tunnel implements AutoCloseable {
     private static final Duration REQUEST_MAX = Duration.ofSeconds(5);
     private static final int PART_BYTES = 256 << 10;
 
-    private final PeerTransport peers;
-    private final InstanceId member;
+    private final Channel channel;
+    private final String member;
     private final long id;
     private long sequence;
     private boolean hasEnded;
     private boolean isInMessage;
 
-    private Tunnel(PeerTransport peers, InstanceId member, long id) {
-        this.peers = peers;
+    private Tunnel(Channel channel, String member, long id) {
+        this.channel = channel;
         this.member = member;
         this.id = id;
     }
 
-    /** Empty if the member does not answer. */
-    static Optional<Tunnel> open(
-            PeerTransport peers, InstanceId member, Login login, Environment environment) {
-        var tunnel = new Tunnel(peers, member, environment.random().nextLong());
-        try {
-            var _ = tunnel.request(Operation.OPEN, TunnelRequest.encode(login));
-            return Optional.of(tunnel);
-        } catch (HedgerowException _) {
-            return Optional.empty();
-        }
+    /** Requests to the node at the far end. */
+    interface Channel {
+        byte[] request(String service, byte[] request, Duration timeout);
+    }
+
+    /** Fails if the member does not answer. */
+    static Tunnel open(Channel channel, String member, Login login, Environment environment) {
+        var tunnel = new Tunnel(channel, member, environment.random().nextLong());
+        var _ = tunnel.request(Operation.OPEN, TunnelRequest.encode(login));
+        return tunnel;
     }
 
     private byte[] request(Operation operation, byte[] body) {
         String service = operation == Operation.POLL ? TunnelRequest.POLL : TunnelRequest.SEND;
         try {
-            return peers.request(
-                    member,
+            return channel.request(
                     service,
                     new TunnelRequest(operation, id, ++sequence, body).encode(),
                     REQUEST_MAX);

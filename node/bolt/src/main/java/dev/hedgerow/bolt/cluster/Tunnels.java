@@ -3,6 +3,7 @@ package dev.hedgerow.bolt.cluster;
 import dev.hedgerow.bolt.session.Inbox;
 import dev.hedgerow.bolt.session.Link;
 import dev.hedgerow.bolt.session.Session;
+import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -11,7 +12,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -35,11 +38,16 @@ public final class Tunnels {
     private final Map<Long, End> ends = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
-    public Tunnels(PeerTransport peers, Session.Context context) {
+    public Tunnels(Optional<PeerTransport> peers, CellLink cells, Session.Context context) {
         this.context = context;
         this.clock = context.environment().clock();
-        peers.serve(TunnelRequest.SEND, (_, request) -> answer(TunnelRequest.decode(request)));
-        peers.serve(TunnelRequest.POLL, (_, request) -> answer(TunnelRequest.decode(request)));
+
+        for (String service : List.of(TunnelRequest.SEND, TunnelRequest.POLL)) {
+            peers.ifPresent(own ->
+                    own.serve(
+                            service, (_, request) -> answer(TunnelRequest.decode(request), false)));
+            cells.serve(service, request -> answer(TunnelRequest.decode(request), true));
+        }
         var _ =
                 context.environment()
                         .threads()
@@ -55,7 +63,7 @@ public final class Tunnels {
                                 });
     }
 
-    private byte[] answer(TunnelRequest request) {
+    private byte[] answer(TunnelRequest request, boolean isOfOtherCell) {
         if (request.operation() == TunnelRequest.Operation.OPEN
                 && !isClosed
                 && ends.size() < context.settings().limits().connections()) {
@@ -70,7 +78,8 @@ public final class Tunnels {
                                                 context,
                                                 fresh.inbox,
                                                 fresh,
-                                                new Session.Client.Member(request.login())));
+                                                new Session.Client.Member(
+                                                        request.login(), isOfOtherCell)));
             }
         }
         End end = ends.get(request.tunnel());

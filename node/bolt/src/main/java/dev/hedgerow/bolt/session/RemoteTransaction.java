@@ -6,7 +6,6 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.service.CypherUseCases;
 import java.time.Duration;
 
 /**
@@ -22,11 +21,15 @@ final class RemoteTransaction implements OpenTransaction {
     private final Duration idle;
 
     RemoteTransaction(
-            Wire wire, Tunnel tunnel, CypherUseCases.Settings settings, Session.Context context) {
+            Wire wire,
+            Tunnel tunnel,
+            boolean isAutoCommit,
+            Cancellation cancellation,
+            Session.Context context) {
         this.wire = wire;
         this.tunnel = tunnel;
-        this.isAutoCommit = settings.isAutoCommit();
-        this.cancellation = settings.cancellation();
+        this.isAutoCommit = isAutoCommit;
+        this.cancellation = cancellation;
         this.clock = context.environment().clock();
         this.idle = context.settings().limits().idle();
     }

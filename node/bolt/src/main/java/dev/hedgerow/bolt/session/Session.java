@@ -2,8 +2,11 @@ package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.bolt.Admission;
 import dev.hedgerow.bolt.BoltServer;
+import dev.hedgerow.bolt.cluster.CellTunnels;
 import dev.hedgerow.bolt.cluster.Members;
+import dev.hedgerow.bolt.cluster.Tunnel;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -33,6 +36,8 @@ public final class Session implements Runnable {
     private static final Set<String> FATAL =
             Set.of(Status.INVALID, Status.INVALID_FORMAT, Status.UNAUTHORIZED);
     private static final long ROUTING_SECONDS = 10;
+    private static final Duration MOVE_MAX = Duration.ofSeconds(15);
+    private static final Duration MOVE_PAUSE = Duration.ofMillis(10);
 
     private final Context context;
     private final Inbox inbox;
@@ -75,7 +80,7 @@ public final class Session implements Runnable {
         record Driver(IntSupplier minor, String address) implements Client {}
 
         /** A member that forwards one transaction of its client. */
-        record Member(Login login) implements Client {}
+        record Member(Login login, boolean isOfOtherCell) implements Client {}
     }
 
     public Session(Context context, Inbox inbox, Link link, Client client) {
@@ -96,7 +101,7 @@ public final class Session implements Runnable {
     @Override
     public void run() {
         try {
-            if (client instanceof Client.Member(Login forwarded)) {
+            if (client instanceof Client.Member(Login forwarded, _)) {
                 logOn(forwarded);
             }
             while (step()) {
@@ -263,20 +268,20 @@ public final class Session implements Runnable {
         }
     }
 
-    private Database database(Principal principal, Login user, Options options) {
+    private CypherUseCases.Location locate(Principal principal, Login user, Options options) {
         if (options.string("imp_user").isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "Impersonation is not supported. Log on with the token of that user.");
         }
-        return context.useCases().cypher().database(principal, user.user(), options.string("db"));
+        return context.useCases().cypher().locate(principal, user.user(), options.string("db"));
     }
 
     private Map<String, Object> route(Request request, Login user) {
-        Database database = database(principal(user), user, request.options());
+        CypherUseCases.Location database = locate(principal(user), user, request.options());
         Members.Table table =
                 context.members()
-                        .map(members -> members.table(database.graph().id()))
+                        .map(members -> members.table(database.id()))
                         .orElseGet(() -> {
                             String address =
                                     Options.of(request.fields().getFirst(), "the routing context")
@@ -299,12 +304,50 @@ public final class Session implements Runnable {
                         Map.of("role", "ROUTE", "addresses", table.all())));
     }
 
+    /** Drivers do not repeat an auto-commit query, so it waits here for a graph that moves. */
     private void begin(Request request, Login user) {
+        Clock clock = context.environment().clock();
+        for (Deadline deadline = clock.deadline(MOVE_MAX); ; clock.sleep(MOVE_PAUSE)) {
+            try {
+                open(request, user);
+                return;
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.MOVED
+                        || deadline.passed(clock)
+                        || inbox.isInterrupted()) {
+                    throw e;
+                }
+                endTransaction();
+            }
+        }
+    }
+
+    private void open(Request request, Login user) {
         Options options = request.options();
         Principal principal = principal(user);
         account.beginTransaction();
-        Database database = database(principal, user, options);
         isAutoCommit = request.kind() == Request.Kind.RUN;
+        OpenTransaction opened =
+                switch (locate(principal, user, options)) {
+                    case Database database -> inCell(principal, user, options, database);
+                    case CypherUseCases.Elsewhere other ->
+                            through(
+                                    CellTunnels.open(
+                                            context.useCases().fleet().link(),
+                                            other.cell(),
+                                            user,
+                                            context.environment()));
+                };
+        transaction = opened;
+        enter(opened.handle(request));
+    }
+
+    private OpenTransaction through(Tunnel tunnel) {
+        return new RemoteTransaction(wire, tunnel, isAutoCommit, inbox.cancellation(), context);
+    }
+
+    private OpenTransaction inCell(
+            Principal principal, Login user, Options options, Database database) {
         CypherUseCases.Settings settings = settings(options, database);
         Optional<Duration> timeout =
                 options.integer("tx_timeout").filter(millis -> millis > 0).map(Duration::ofMillis);
@@ -318,17 +361,13 @@ public final class Session implements Runnable {
                 !settings.isReadOnly()
                         && database.at() instanceof ViewAddress.Head
                         && principal.right().includes(AccessLevel.WRITE);
-        OpenTransaction opened =
-                context.members()
-                        .filter(_ -> mayWrite && client instanceof Client.Driver)
-                        .flatMap(members -> members.toWriter(database.graph().id(), user))
-                        .<OpenTransaction>map(
-                                tunnel -> new RemoteTransaction(wire, tunnel, settings, context))
-                        .orElseGet(() ->
-                                new LocalTransaction(
-                                        context, wire, account, user, database, start));
-        transaction = opened;
-        enter(opened.handle(request));
+        boolean isAtWriter = client instanceof Client.Member member && !member.isOfOtherCell();
+        return context.members()
+                .filter(_ -> mayWrite && !isAtWriter)
+                .flatMap(members -> members.toWriter(database.graph().id(), user))
+                .map(this::through)
+                .orElseGet(
+                        () -> new LocalTransaction(context, wire, account, user, database, start));
     }
 
     private CypherUseCases.Settings settings(Options options, Database database) {

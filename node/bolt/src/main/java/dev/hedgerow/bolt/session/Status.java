@@ -71,6 +71,7 @@ final class Status {
                     OVERLOADED,
                     UNAVAILABLE,
                     NO_CAPACITY,
+                    MOVED,
                     BEHIND,
                     DISK_FULL ->
                     "TransientError.General.DatabaseUnavailable";

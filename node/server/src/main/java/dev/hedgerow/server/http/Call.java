@@ -5,14 +5,16 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.Quota;
 import java.io.InputStream;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 
-/** A request as a handler sees it. Its body can be read once. */
+/** A request as a handler sees it. A body that is read as a stream or a form can be read once. */
 public final class Call {
     private static final int KEY_MAX = 128;
     private static final String BEARER = "bearer ";
@@ -21,6 +23,8 @@ public final class Call {
     private final Map<String, String> parameters;
     private final Map<String, String> query;
     private final Content content;
+    private volatile boolean isConsumed;
+    private volatile Optional<String> assignedKey = Optional.empty();
 
     Call(Head head, Map<String, String> parameters, Map<String, String> query, Content content) {
         this.head = head;
@@ -84,6 +88,32 @@ public final class Call {
         return Optional.ofNullable(head.headers().get(name.toLowerCase(Locale.ROOT)));
     }
 
+    /** By their names in lower case. */
+    public Map<String, String> headers() {
+        return head.headers();
+    }
+
+    /** The encoded path with the query. */
+    public String target() {
+        var target = new StringJoiner("&", head.path() + "?", "").setEmptyValue(head.path());
+        query.forEach((name, value) ->
+                target.add(
+                        URLEncoder.encode(name, StandardCharsets.UTF_8)
+                                + "="
+                                + URLEncoder.encode(value, StandardCharsets.UTF_8)));
+        return target.toString();
+    }
+
+    /** Whether the body is used up, so that the call cannot be handled again. */
+    public boolean isConsumed() {
+        return isConsumed;
+    }
+
+    /** A body that is not JSON. */
+    public byte[] binary(int bytesMax) {
+        return content.whole(bytesMax);
+    }
+
     /** The bearer token. */
     public Optional<String> token() {
         return header("authorization")
@@ -92,9 +122,14 @@ public final class Call {
                 .filter(text -> !text.isEmpty());
     }
 
+    /** Sets the idempotency key that counts if the caller has sent none. */
+    public void assignKey(String key) {
+        assignedKey = Optional.of(key);
+    }
+
     /** The idempotency key. A key that is too long or has invalid characters is refused. */
     public Optional<String> key() {
-        Optional<String> key = header("idempotency-key");
+        Optional<String> key = header("idempotency-key").or(() -> assignedKey);
         key.ifPresent(text -> {
             boolean plain = text.chars().allMatch(c -> c > ' ' && c < 0x7f);
             if (text.isEmpty() || text.length() > KEY_MAX || !plain) {
@@ -163,6 +198,7 @@ public final class Call {
 
     /** The body as a stream, within the limit for uploads. */
     public InputStream stream() {
+        isConsumed = true;
         return content.stream();
     }
 
@@ -171,6 +207,7 @@ public final class Call {
      * form.
      */
     public Form form(String filePart) {
+        isConsumed = true;
         return content.form(filePart);
     }
 
@@ -197,6 +234,8 @@ public final class Call {
         <T> T json(Class<T> type);
 
         byte[] bytes();
+
+        byte[] whole(long bytesMax);
 
         InputStream stream();
 

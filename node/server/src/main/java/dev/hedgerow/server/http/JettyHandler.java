@@ -231,7 +231,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
 
     private static void writeProblem(ReplyWriter writer, HedgerowException e, Request request)
             throws IOException {
-        if (e.failure().kind().ours() && e.getCause() != null) {
+        if (e.failure().kind().ours() && e.getCause() != null && e.failure() != Failure.MOVED) {
             LOG.log(Level.WARNING, "%s: %s".formatted(line(request), e.getMessage()), e);
         }
         writer.fail(e);

@@ -58,10 +58,41 @@ public final class LocalRequests {
                         parameters,
                         Call.parsed(query),
                         new LocalContent(body, request.body().isPresent()));
-        if (route.handler().handle(call) instanceof Reply.Json reply) {
-            return json.object(json.bytes(reply.value()));
+        return json.object(content(route.handler().handle(call)));
+    }
+
+    /** A call without a body, for the handler of a route. */
+    public Call get(
+            String path,
+            Map<String, String> parameters,
+            Map<String, String> query,
+            Map<String, String> headers) {
+        return new Call(
+                new Call.Head("GET", path, headers, ""),
+                parameters,
+                query,
+                new LocalContent(new byte[0], false));
+    }
+
+    /**
+     * The JSON of a reply of this node or of another one.
+     *
+     * @throws HedgerowException if it is a problem document
+     */
+    public byte[] content(Reply reply) {
+        if (reply instanceof Reply.Json own) {
+            return json.bytes(own.value());
         }
-        throw new IllegalArgumentException("The response of %s is not JSON".formatted(path));
+        byte[] body =
+                switch (reply) {
+                    case Reply.Bytes whole -> whole.bytes();
+                    case Reply.Relay relay -> relay.readAll();
+                    default -> throw new IllegalArgumentException("The response is a stream");
+                };
+        if (reply.status() >= 400) {
+            throw Problems.parse(body);
+        }
+        return body;
     }
 
     /** The JSON object of the problem document for a failure. */
@@ -95,6 +126,11 @@ public final class LocalRequests {
 
         @Override
         public byte[] bytes() {
+            return body;
+        }
+
+        @Override
+        public byte[] whole(long bytesMax) {
             return body;
         }
 

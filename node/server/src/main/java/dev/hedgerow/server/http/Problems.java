@@ -4,9 +4,15 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Problem;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Converts failures to problem documents (RFC 9457). */
 public final class Problems {
@@ -62,5 +68,32 @@ public final class Problems {
                         case FAILED -> 500;
                     };
         };
+    }
+
+    /** The failure in the problem document of another node; UNAVAILABLE for any other text. */
+    public static HedgerowException parse(byte[] document) {
+        try {
+            Problem problem = JsonMapper.shared().readValue(document, Problem.class);
+            var context =
+                    new LinkedHashMap<>(Objects.requireNonNullElse(problem.context(), Map.of()));
+            Optional.ofNullable(problem.conflicts())
+                    .ifPresent(conflicts -> context.put("conflicts", conflicts));
+            List<Violation> violations =
+                    Objects.requireNonNullElse(problem.violations(), List.<Violation>of()).stream()
+                            .map(each ->
+                                    new Violation(
+                                            each.place(),
+                                            each.problem(),
+                                            Objects.requireNonNullElse(each.fix(), "")))
+                            .toList();
+            return HedgerowException.refused(
+                    Failure.valueOf(String.valueOf(problem.code()).toUpperCase(Locale.ROOT)),
+                    problem.detail(),
+                    context,
+                    violations);
+        } catch (JacksonException | IllegalArgumentException _) {
+            return HedgerowException.of(
+                    Failure.UNAVAILABLE, "The answer is not that of a Hedgerow node");
+        }
     }
 }

@@ -1,5 +1,9 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -75,6 +79,32 @@ public sealed interface Reply {
         @Override
         public Events with(String header, String value) {
             return new Events(telling, added(headers, header, value));
+        }
+    }
+
+    /** The response of another node, which is passed on while it arrives. Its reader closes it. */
+    record Relay(
+            int status, String type, InputStream body, Runnable end, Map<String, String> headers)
+            implements Reply, AutoCloseable {
+        @Override
+        public Relay with(String header, String value) {
+            return new Relay(status, type, body, end, added(headers, header, value));
+        }
+
+        byte[] readAll() {
+            try (this) {
+                return body.readAllBytes();
+            } catch (IOException e) {
+                throw HedgerowException.causedBy(
+                        e,
+                        Failure.OUTCOME_UNKNOWN,
+                        "Another node stopped in the middle of its response");
+            }
+        }
+
+        @Override
+        public void close() {
+            end.run();
         }
     }
 

@@ -63,7 +63,7 @@ final class ReplyWriter {
         switch (reply) {
             case Reply.Json body -> later(body, body.type(), json.bytes(body.value()), callback);
             case Reply.Bytes body -> later(body, body.type(), body.bytes(), callback);
-            case Reply.Lines _, Reply.Archive _, Reply.Events _ ->
+            case Reply.Lines _, Reply.Relay _, Reply.Archive _, Reply.Events _ ->
                     throw new IllegalArgumentException("a probe has no stream to answer with");
         }
     }
@@ -81,6 +81,7 @@ final class ReplyWriter {
         switch (reply) {
             case Reply.Json body -> whole(body, body.type(), json.bytes(body.value()), reservation);
             case Reply.Bytes body -> whole(body, body.type(), body.bytes(), reservation);
+            case Reply.Relay relay -> relay(relay);
             case Reply.Lines lines -> {
                 begin(lines, "application/x-ndjson", Stage.LINES);
                 if (!isHead()) {
@@ -140,6 +141,22 @@ final class ReplyWriter {
         stage = Stage.WHOLE;
         response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes.length);
         new ResponseStream(request, response, connections).writeLast(bytes);
+    }
+
+    /**
+     * If the other node fails, so does this connection: the client must not take a part for the
+     * whole.
+     */
+    private void relay(Reply.Relay relay) throws IOException {
+        try (relay) {
+            head(relay, relay.type());
+            var stream = new ResponseStream(request, response, connections);
+            if (!isHead()) {
+                stream.flush();
+                relay.body().transferTo(stream);
+            }
+            stream.close();
+        }
     }
 
     /** Whether the request is a HEAD, whose response has the headers of a GET and no content. */

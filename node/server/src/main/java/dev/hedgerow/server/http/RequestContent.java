@@ -16,6 +16,7 @@ import org.eclipse.jetty.http.MultiPartConfig;
 import org.eclipse.jetty.http.MultiPartFormData;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the body of a Jetty request within the limits. */
 final class RequestContent implements Call.Content {
@@ -28,6 +29,7 @@ final class RequestContent implements Call.Content {
     private final HttpServer.Settings settings;
     private final Reservation reservation;
     private final Clock clock;
+    private byte @Nullable [] read;
 
     RequestContent(
             Request request,
@@ -60,6 +62,9 @@ final class RequestContent implements Call.Content {
 
     @Override
     public byte[] bytes() {
+        if (read != null) {
+            return read;
+        }
         Limits.Bodies limits = settings.limits().bodies();
         byte[] body = whole(limits.jsonBytesMax());
         int values = JsonSize.values(body);
@@ -71,10 +76,12 @@ final class RequestContent implements Call.Content {
                     Map.of("valuesMax", limits.valuesMax()));
         }
         reservation.take(JsonSize.memory(values));
+        read = body;
         return body;
     }
 
-    private byte[] whole(long bytesMax) {
+    @Override
+    public byte[] whole(long bytesMax) {
         var minimumRate =
                 new Body.MinimumRate(Long.MAX_VALUE, settings.limits().timeouts().transfer());
         var body = new ByteArrayOutputStream();

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.imports;
 
+import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -71,6 +72,7 @@ public final class ImportLoad {
                                     request.graph(),
                                     Schemas.print(proposal.schema()),
                                     request.graph(),
+                                    Requirements.NONE,
                                     Optional.empty());
             try {
                 return useCases.branches()

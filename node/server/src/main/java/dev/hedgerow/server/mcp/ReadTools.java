@@ -59,7 +59,7 @@ final class ReadTools {
         for (Object each : list(page, "graphs")) {
             graphs.add(fields((Map<?, ?>) each, "name", "commit", "counts"));
         }
-        var content = fields(page, "next");
+        var content = fields(page, "next", "offline");
         content.put("graphs", graphs);
         return new Content(content);
     }

@@ -51,6 +51,19 @@ record ClusterMeters(Cluster cluster, MeterRegistry registry) {
                 "Members that have not answered the leader for 3 seconds; 0 on other nodes",
                 ClusterStatus::silent);
         registerActivity();
+        registerUpkeep();
+    }
+
+    private void registerUpkeep() {
+        gauge("format", "The format that the members write", _ -> cluster.format());
+        gauge(
+                "format.supported",
+                "The newest format of this node's release",
+                _ -> Cluster.newestFormat());
+        gauge(
+                "key.age.seconds",
+                "The age of this member's key",
+                _ -> (double) cluster.keyAge().toSeconds());
     }
 
     private void registerActivity() {

@@ -65,15 +65,18 @@ public final class ClusterStart {
                         }));
         Optional<String> address = configuration.cluster().address();
         cluster.ifPresent(member ->
-                member.checkSettings(
-                        address,
+                member.checkToken(
                         configuration.cluster().join().map(NodeConfiguration.Join::token)));
         if (cluster.isEmpty() && address.filter(given -> !given.endsWith(":0")).isPresent()) {
             LOG.log(
                     Level.WARNING,
                     "cluster-address has no effect: this node runs alone. See ''hedgerow cluster init'' and --join");
         }
-        return cluster;
+        if (cluster.isEmpty() || address.isEmpty()) {
+            return cluster;
+        }
+        ClusterSetup.move(data, address.get(), environment);
+        return Cluster.of(data, environment, configuration.cluster().logBytes());
     }
 
     /**
@@ -112,6 +115,14 @@ public final class ClusterStart {
     public static void join(NodeConfiguration configuration, Environment environment) {
         Path data = configuration.data();
         var join = configuration.cluster().join();
+        var peers = configuration.cluster().peers();
+        if (peers.isPresent() && !ClusterSetup.isMember(data)) {
+            NodeFiles.presetToken(data, peers.get().token());
+            join = new PeerDiscovery(configuration, peers.get(), environment).await();
+            if (join.isEmpty()) {
+                var _ = found(configuration, environment);
+            }
+        }
         if (join.isEmpty() || ClusterSetup.isMember(data)) {
             return;
         }

@@ -193,7 +193,9 @@ public final class ConfigurationReader {
                 new ClusterOptions(
                         given(NodeOption.CLUSTER_ADDRESS),
                         (long) number(NodeOption.CLUSTER_LOG, 8, 65_536) << 20,
-                        join());
+                        join(),
+                        PeerDiscovery.read(this));
+        CellOptions cell = CellOptions.read(this);
         NodeConfiguration.EgressSettings egress = new EgressReader(this, data).read();
         if (!violations.isEmpty()) {
             throw HedgerowException.refused(
@@ -210,6 +212,7 @@ public final class ConfigurationReader {
                 quotas,
                 logs,
                 cluster,
+                cell,
                 egress);
     }
 
@@ -436,7 +439,7 @@ public final class ConfigurationReader {
         return value.text();
     }
 
-    private int number(NodeOption nodeOption, int min, int max) {
+    int number(NodeOption nodeOption, int min, int max) {
         Value value = value(nodeOption);
         try {
             int number = Integer.parseInt(value.text());

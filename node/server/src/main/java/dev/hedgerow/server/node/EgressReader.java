@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.LocalPaths;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,16 +16,28 @@ import java.util.Optional;
 record EgressReader(ConfigurationReader reader, Path data) {
     NodeConfiguration.EgressSettings read() {
         var s3 = new S3Service(s3());
+        AllowedLocations sources = locations(NodeOption.SOURCE_LOCATIONS, s3);
+        AllowedLocations exports = locations(NodeOption.EXPORT_LOCATIONS, s3);
         return new NodeConfiguration.EgressSettings(
                 hosts(NodeOption.WEBHOOK_HOSTS),
-                locations(NodeOption.SOURCE_LOCATIONS, s3),
-                locations(NodeOption.EXPORT_LOCATIONS, s3),
+                sources,
+                exports,
                 new Egress.Databases(
                         hosts(NodeOption.SOURCE_HOSTS),
                         reader.list(NodeOption.JDBC_DRIVERS).stream()
                                 .map(each -> reader.directory(NodeOption.JDBC_DRIVERS, each))
                                 .toList(),
-                        reader.list(NodeOption.JDBC_PARAMETERS)));
+                        reader.list(NodeOption.JDBC_PARAMETERS)),
+                archive(
+                        s3,
+                        List.of(
+                                sources,
+                                exports,
+                                AllowedLocations.folders(
+                                        "",
+                                        reader.list(NodeOption.CSV_FOLDERS).stream()
+                                                .map(Path::of)
+                                                .toList()))));
     }
 
     private AllowedHosts hosts(NodeOption option) {
@@ -78,17 +91,82 @@ record EgressReader(ConfigurationReader reader, Path data) {
     /** The data directory has the administrator's token, and the graphs of all tenants. */
     List<Path> folders(NodeOption option, List<String> entries) {
         List<Path> folders = entries.stream().map(each -> reader.directory(option, each)).toList();
+        Optional<Path> volumes =
+                Optional.of(reader.text(NodeOption.PROVIDER))
+                        .filter(text -> text.startsWith("local:"))
+                        .map(text ->
+                                LocalPaths.real(
+                                        reader.directory(
+                                                NodeOption.PROVIDER,
+                                                text.substring("local:".length()))));
         for (Path folder : folders) {
             if (!Files.isDirectory(folder)) {
-                reader.reject(option, "%s is not a directory".formatted(folder), "");
+                reader.reject(option, "%s is not a directory".formatted(folder), "create it first");
             } else if (LocalPaths.real(data).startsWith(LocalPaths.real(folder))
                     || LocalPaths.real(folder).startsWith(LocalPaths.real(data))) {
                 reader.reject(
                         option,
                         "%s overlaps the data directory".formatted(folder),
                         "use a directory of its own");
+            } else if (volumes.filter(
+                            root ->
+                                    root.startsWith(LocalPaths.real(folder))
+                                            || LocalPaths.real(folder).startsWith(root))
+                    .isPresent()) {
+                reader.reject(
+                        option,
+                        "%s overlaps the volumes of the provider".formatted(folder),
+                        "use a directory of its own");
             }
         }
         return folders;
+    }
+
+    /**
+     * @param ofTenants must not reach the archive, which has the graphs of all tenants
+     */
+    private Egress.Archive archive(S3Service s3, List<AllowedLocations> ofTenants) {
+        NodeOption option = NodeOption.ARCHIVE_LOCATION;
+        AllowedLocations allowed = locations(option, s3);
+        if (reader.list(option).size() > 1 || ofTenants.stream().anyMatch(allowed::overlaps)) {
+            reader.reject(
+                    option,
+                    "is a list, or overlaps the locations of sources, exports or CSV files",
+                    "use one location of its own");
+        }
+        Optional<String> address =
+                reader.list(option).stream()
+                        .findFirst()
+                        .map(each ->
+                                AllowedLocations.isS3(each)
+                                        ? each.replaceFirst("/$", "")
+                                        : Path.of(each).toAbsolutePath().toString());
+        return new Egress.Archive(
+                address,
+                allowed,
+                period(NodeOption.HIBERNATE_AFTER),
+                period(NodeOption.BACKUP_INTERVAL),
+                period(NodeOption.BACKUP_RETENTION).orElse(Duration.ZERO));
+    }
+
+    private Optional<Duration> period(NodeOption option) {
+        String text = reader.text(option);
+        boolean isDefault = text.equals(option.fallback());
+        if (isDefault && text.equals("none")) {
+            return Optional.empty();
+        }
+        if (!isDefault && reader.list(NodeOption.ARCHIVE_LOCATION).isEmpty()) {
+            reader.reject(option, "needs a place for archives", "set archive-location");
+        }
+        Optional<Duration> period =
+                Optional.of(text)
+                        .filter(each -> each.matches("[1-9]\\d{0,7}[smhd]"))
+                        .map(each -> Duration.parse((each.endsWith("d") ? "P" : "PT") + each))
+                        .filter(each -> each.compareTo(Duration.ofDays(366)) <= 0);
+        if (period.isEmpty()) {
+            reader.reject(
+                    option, "is not a period of up to 366 days", "write it as 90s, 15m, 6h or 30d");
+        }
+        return period;
     }
 }

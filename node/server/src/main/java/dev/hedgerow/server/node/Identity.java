@@ -4,7 +4,6 @@ import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.InstanceState;
 import dev.hedgerow.fleet.LocalVolumes;
-import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -20,7 +19,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,7 +52,7 @@ record Identity(InstanceId instance, VolumeId volume, long incarnation) {
 
     private boolean isRetired(Path data, Store store, Environment environment) {
         var volumes = new LocalVolumes(data.resolve("volumes"));
-        try (var fleet = new Fleet(store, environment, List.of(Tier.STANDARD), volumes);
+        try (var fleet = new Fleet(store, environment, volumes);
                 var now = store.snapshot()) {
             return fleet.instance(now, instance)
                     .filter(row -> row.state() == InstanceState.RETIRED)

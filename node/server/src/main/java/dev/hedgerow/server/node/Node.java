@@ -1,5 +1,9 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Membership;
+import dev.hedgerow.cells.Placements;
+import dev.hedgerow.cells.Tier;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.columns.CypherExpressions;
@@ -14,7 +18,6 @@ import dev.hedgerow.fleet.Heartbeat;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.LocalVolumes;
-import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.graph.DeletedGraphs;
@@ -22,16 +25,19 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.server.cell.CellClient;
 import dev.hedgerow.server.csv.CsvFiles;
 import dev.hedgerow.server.rest.source.SourceMeters;
+import dev.hedgerow.server.rest.transfer.TransferMeters;
 import dev.hedgerow.service.AutomationUseCases;
-import dev.hedgerow.service.ExportUseCases;
+import dev.hedgerow.service.TransferUseCases;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
@@ -53,7 +59,7 @@ import java.util.function.Consumer;
 /** All components of a node except its servers. */
 public final class Node implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Node.class.getName());
-    private static final String ZONE = "local";
+    private static final int SUBGRAPHS_MAX = 100;
     private static final String DEPOSED =
             "A newer process has joined as this instance; this one is rejected from now on";
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
@@ -71,7 +77,9 @@ public final class Node implements AutoCloseable {
     private final UseCases useCases;
     private final Heartbeat heartbeat;
     private final NodeMeters meters;
-    private final VolumeId volumeId;
+    private final CellClient cellClient;
+    private final Cells cells;
+    private final CellHeartbeat cellHeartbeat;
     private final String id;
 
     private Node(NodeConfiguration configuration, String address, Environment environment) {
@@ -79,55 +87,103 @@ public final class Node implements AutoCloseable {
         store = new StartupStore(store(configuration, environment));
         Identity identity = Identity.next(configuration.data(), store, environment);
         var volumes = new LocalVolumes(configuration.data().resolve("volumes"));
-        fleet = new Fleet(store, environment, List.of(Tier.STANDARD), volumes);
+        fleet = new Fleet(store, environment, volumes);
         var restoredDataFolder = new RestoredDataFolder(configuration.data());
         if (restoredDataFolder.isDue()) {
             restoredDataFolder.fence(store);
             volumes.create(identity.volume());
         }
-        Instance joined =
-                fleet.registerInstance(
-                        identity.instance(),
-                        spec(configuration, address),
-                        Long.toString(identity.incarnation()));
-        Volume volume = attach(identity.volume(), joined);
-        var operations = new Operations(store, environment);
+        cellClient = new CellClient(environment);
+        cells = cells(configuration, identity, environment);
+        Instance joined = register(identity, spec(configuration, address));
+        Volume volume = attach(identity.volume(), joined, configuration.cell());
+        var operations = new Operations(store, cells.link().self(), environment);
         Graphs graphs = graphs(configuration, environment);
         models = models(configuration, environment);
         Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
         queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
-        queries.dropDeletedGraphs();
-        tables = new Tables(store, operations, environment, RegistryTables.of(fleet, operations));
 
+        tables =
+                new Tables(
+                        store,
+                        operations,
+                        environment,
+                        RegistryTables.of(fleet, cells, operations));
+
+        var parts = dependencies(configuration, graphs, operations, environment);
         useCases =
                 new UseCases(
-                        new ServiceDependencies(
-                                store,
-                                graphs,
-                                fleet,
-                                operations,
-                                queries,
-                                tables,
-                                cluster,
-                                egress(configuration),
-                                environment),
-                        configuration.quotas());
+                        parts,
+                        configuration.quotas(),
+                        configuration.cell().grace(),
+                        configuration.cell().provider());
         if (restoredDataFolder.isDue()) {
+            useCases.transfers().afterRestore();
             restoredDataFolder.complete();
         }
-        tables.scheduleMaintenance();
-        useCases.storage().scheduleExpiry();
-        useCases.automation().startSensor();
+        startMaintenance();
+        useCases.transfers().start(cluster.map(Cluster::id).orElse(identity.instance().value()));
         runner = runner(operations, configuration);
         runner.start(identity.instance(), identity.incarnation());
         var deleted = new DeletedGraphs(store, graphs);
-        meters = new NodeMeters(fleet, graphs, queries, operations, deleted, environment);
-        volumeId = volume.id();
+        meters = new NodeMeters(store, graphs, queries, operations, deleted, environment);
+
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         heartbeat = startHeartbeat(fleet.ready(joined));
+        cellHeartbeat = new CellHeartbeat(configuration, parts, joined.id());
+        cellHeartbeat.start(useCases, cellClient);
         store.endStartup();
         useCases.sources().start(configuration.workers());
+    }
+
+    private ServiceDependencies dependencies(
+            NodeConfiguration configuration,
+            Graphs graphs,
+            Operations operations,
+            Environment environment) {
+        return new ServiceDependencies(
+                store,
+                graphs,
+                fleet,
+                cells,
+                operations,
+                queries,
+                tables,
+                cluster,
+                egress(configuration),
+                environment);
+    }
+
+    private Cells cells(
+            NodeConfiguration configuration, Identity identity, Environment environment) {
+        configuration
+                .cell()
+                .token()
+                .ifPresent(token -> Membership.join(store, cellClient, token, identity.instance()));
+        if (configuration.cell().isOnVolume()) {
+            VolumeStart.requireCell(store, identity.volume());
+        }
+        UseCases.Quotas quotas = configuration.quotas();
+        return Cells.open(
+                store,
+                cellClient,
+                new Placements.Limits(
+                        quotas.tenant().graphs(), quotas.token().graphs(), SUBGRAPHS_MAX),
+                environment);
+    }
+
+    private Instance register(Identity identity, InstanceSpec spec) {
+        return fleet.registerInstance(
+                identity.instance(), spec, Long.toString(identity.incarnation()));
+    }
+
+    private void startMaintenance() {
+        queries.limitMemory(() -> cells.link().topology().tier().queryBytes());
+        queries.dropDeletedGraphs();
+        tables.scheduleMaintenance();
+        useCases.storage().scheduleExpiry();
+        useCases.automation().startSensor();
     }
 
     private static Egress egress(NodeConfiguration configuration) {
@@ -136,7 +192,8 @@ public final class Node implements AutoCloseable {
                 configuration.egress().webhookHosts(),
                 configuration.egress().sourceLocations(),
                 configuration.egress().exportLocations(),
-                configuration.egress().databases());
+                configuration.egress().databases(),
+                configuration.egress().archive());
     }
 
     private Graphs graphs(NodeConfiguration configuration, Environment environment) {
@@ -164,7 +221,6 @@ public final class Node implements AutoCloseable {
         return fleet.startHeartbeat(
                 self,
                 () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
-                useCases.cluster()::replaceLost,
                 () -> LOG.log(Level.ERROR, DEPOSED));
     }
 
@@ -178,10 +234,17 @@ public final class Node implements AutoCloseable {
         return replica;
     }
 
-    private Volume attach(VolumeId id, Instance joined) {
-        var _ =
-                fleet.registerVolume(
-                        id, new VolumeSpec(ZONE, Tier.STANDARD.name(), LocalVolumes.NAME));
+    private Volume attach(VolumeId id, Instance joined, CellOptions cell) {
+        if (store.transact(tx -> fleet.volume(tx, id)).isEmpty()) {
+            var _ =
+                    fleet.registerVolume(
+                            id,
+                            new VolumeSpec(
+                                    joined.spec().zone(), joined.spec().tier(), LocalVolumes.NAME));
+        }
+        if (cell.isOnVolume()) {
+            fleet.takeOver(id, joined.id());
+        }
         Volume volume = fleet.attach(id, joined);
         var _ = fleet.reportSpace(volume.id());
         return volume;
@@ -216,6 +279,7 @@ public final class Node implements AutoCloseable {
         var types = new ArrayList<OperationType<?>>(queries.operationTypes());
         types.addAll(useCases.operationTypes());
         types.addAll(tables.operationTypes());
+        types.addAll(useCases.cluster().operationTypes());
         return types;
     }
 
@@ -229,14 +293,21 @@ public final class Node implements AutoCloseable {
         return new Node(configuration, address, environment);
     }
 
-    private static InstanceSpec spec(NodeConfiguration configuration, String address) {
+    private InstanceSpec spec(NodeConfiguration configuration, String address) {
         var runtime = Runtime.getRuntime();
+        if (cells.link().topology().isDistributed()
+                && Membership.isWildcard(configuration.cell().advertised(address))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_CONFIGURATION,
+                    "This node listens on all addresses, so other cells would not know where to reach it: add --advertise HOST");
+        }
+        Tier tier = cells.link().topology().tier();
         return new InstanceSpec(
-                address,
-                ZONE,
-                Tier.STANDARD.name(),
+                configuration.cell().advertised(address),
+                configuration.cell().zone(),
+                tier.name(),
                 new Capacity(
-                        Tier.STANDARD.slots(),
+                        tier.slots(),
                         configuration.data().toFile().getUsableSpace(),
                         runtime.maxMemory()),
                 Map.of());
@@ -269,7 +340,7 @@ public final class Node implements AutoCloseable {
 
     /** See {@link Store#writeFailure}. */
     public Optional<HedgerowException> writeFailure() {
-        return store.writeFailure();
+        return store.writeFailure().or(cells.link()::removal);
     }
 
     /** Calls this when the node cannot go on as a member of its cluster. The process must end. */
@@ -280,6 +351,11 @@ public final class Node implements AutoCloseable {
     /** Issues a certificate of the cluster for the ports of this node. */
     void certify(Collection<String> names) {
         cluster.orElseThrow().certify(names);
+    }
+
+    /** Its connections to other cells. */
+    public CellClient cellClient() {
+        return cellClient;
     }
 
     public UseCases useCases() {
@@ -335,12 +411,16 @@ public final class Node implements AutoCloseable {
                 .description("Attempts to deliver an event that have failed")
                 .register(registry);
         FunctionCounter.builder(
-                        "hedgerow.export.rows", useCases.exports(), ExportUseCases::exportedRows)
+                        "hedgerow.export.rows",
+                        useCases.exports(),
+                        TransferUseCases.Exports::exportedRows)
                 .description("Rows of completed exports as Parquet or CSV")
                 .register(registry);
+        new TransferMeters(useCases.transfers(), registry).register();
         SourceMeters.register(useCases.sources(), registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
-        meters.start(registry, data, volumeId, environment);
+        meters.start(registry, data, environment);
+        cellHeartbeat.measure(registry);
     }
 
     /** Gives the leadership of the cluster to another node before this one stops. */
@@ -352,10 +432,13 @@ public final class Node implements AutoCloseable {
     @Override
     public void close() {
         heartbeat.close();
+        cellHeartbeat.close();
         useCases.sources().stop();
+        useCases.transfers().stop();
         useCases.automation().stopSensor();
         meters.close();
         var _ = runner.stop(OPERATIONS_GRACE);
+        cellClient.close();
         models.close();
         queries.search().close();
         fleet.close();

@@ -34,23 +34,30 @@ public record NodeConfiguration(
         Quotas quotas,
         LogOptions logging,
         ClusterOptions cluster,
+        CellOptions cell,
         EgressSettings egress) {
     /** What the node may reach outside itself. */
     public record EgressSettings(
             AllowedHosts webhookHosts,
             AllowedLocations sourceLocations,
             AllowedLocations exportLocations,
-            Egress.Databases databases) {}
+            Egress.Databases databases,
+            Egress.Archive archive) {}
 
     /**
      * How the node joins a cluster.
      *
-     * @param address at which other nodes reach this one, {@code HOST:PORT}. A member keeps the one
-     *     of its first start. Empty if it is not set.
+     * @param address at which other nodes reach this one, {@code HOST:PORT}. Empty if it is not
+     *     set.
      * @param logBytes how much of its log each group keeps for nodes that are behind
      * @param join empty if the node runs alone, or is a member already
      */
-    public record ClusterOptions(Optional<String> address, long logBytes, Optional<Join> join) {
+    public record ClusterOptions(
+            Optional<String> address, long logBytes, Optional<Join> join, Optional<Peers> peers) {
+        public ClusterOptions(Optional<String> address, long logBytes, Optional<Join> join) {
+            this(address, logBytes, join, Optional.empty());
+        }
+
         public static final ClusterOptions ALONE =
                 new ClusterOptions(Optional.of("127.0.0.1:0"), Cluster.LOG_BYTES, Optional.empty());
 
@@ -188,5 +195,14 @@ public record NodeConfiguration(
     /** Whether only this machine can reach the node. */
     public boolean isLoopback() {
         return new InetSocketAddress(bind(), port()).getAddress().isLoopbackAddress();
+    }
+
+    /** The URLs of nodes that form a cluster by themselves, and its administrator's token. */
+    public record Peers(List<URI> all, URI self, String token) {
+        /** Without the token, so that it is in no message or log. */
+        @Override
+        public String toString() {
+            return "Peers" + all;
+        }
     }
 }

@@ -228,7 +228,9 @@ public final class NodeFiles {
      * tokens, for example a restored one, accepts the token of the file.
      */
     public void token(AccessTokens tokens) {
-        Path made = data.resolve("token.new");
+        if (!tokens.areHere()) {
+            return;
+        }
         try {
             if (Files.exists(tokenFile())) {
                 if (!tokens.exist()) {
@@ -236,11 +238,7 @@ public final class NodeFiles {
                 }
                 return;
             }
-            String token = tokens.issueAdministrator();
-            Files.deleteIfExists(made);
-            Files.createFile(made, PosixFilePermissions.asFileAttribute(OWNER));
-            Files.writeString(made, token + "\n", StandardOpenOption.SYNC);
-            Files.move(made, tokenFile(), StandardCopyOption.ATOMIC_MOVE);
+            presetToken(data, tokens.issueAdministrator());
         } catch (IOException e) {
             throw failed(e, tokenFile());
         }
@@ -287,5 +285,22 @@ public final class NodeFiles {
     private static HedgerowException failed(IOException e, Path file) {
         return HedgerowException.causedBy(
                 e, Failure.INPUT_OUTPUT, "%s cannot be written".formatted(file));
+    }
+
+    /** Writes the token file, unless it exists. */
+    static void presetToken(Path data, String token) {
+        Path file = data.resolve("token");
+        Path made = data.resolve("token.new");
+        if (Files.exists(file)) {
+            return;
+        }
+        try {
+            Files.deleteIfExists(made);
+            Files.createFile(made, PosixFilePermissions.asFileAttribute(OWNER));
+            Files.writeString(made, token + "\n", StandardOpenOption.SYNC);
+            Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw failed(e, file);
+        }
     }
 }

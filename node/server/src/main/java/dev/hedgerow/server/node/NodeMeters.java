@@ -1,21 +1,20 @@
 package dev.hedgerow.server.node;
 
-import dev.hedgerow.fleet.Fleet;
-import dev.hedgerow.fleet.Placement;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
-import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.service.StorageUseCases;
+import dev.hedgerow.store.Store;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -26,9 +25,9 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,7 +46,7 @@ final class NodeMeters implements AutoCloseable {
     private static final int PAGE = 500;
     private static final int OPERATIONS_MAX = 10_000;
 
-    private final Fleet fleet;
+    private final Store store;
     private final Graphs graphs;
     private final DeletedGraphs deleted;
     private final Queries queries;
@@ -71,14 +70,14 @@ final class NodeMeters implements AutoCloseable {
             int erasures) {}
 
     NodeMeters(
-            Fleet fleet,
+            Store store,
             Graphs graphs,
             Queries queries,
             Operations operations,
             DeletedGraphs deleted,
             Environment environment) {
         this.deleted = deleted;
-        this.fleet = fleet;
+        this.store = store;
         this.graphs = graphs;
         this.queries = queries;
         this.operations = operations;
@@ -86,7 +85,7 @@ final class NodeMeters implements AutoCloseable {
     }
 
     /** Registers the metrics and starts to count. */
-    void start(MeterRegistry meters, Path data, VolumeId volume, Environment environment) {
+    void start(MeterRegistry meters, Path data, Environment environment) {
         for (Freshness.State state : Freshness.State.values()) {
             String name = word(state);
             Gauge.builder("hedgerow.graphs", () -> counts.graphs().getOrDefault(name, 0))
@@ -136,19 +135,19 @@ final class NodeMeters implements AutoCloseable {
         new JvmThreadMetrics().bindTo(meters);
         new ProcessorMetrics().bindTo(meters);
         new UptimeMetrics().bindTo(meters);
-        environment.threads().start("metrics", () -> count(volume));
+        environment.threads().start("metrics", () -> count());
     }
 
     private static String word(Enum<?> state) {
         return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private void count(VolumeId volume) {
+    private void count() {
         Duration pause = Duration.ZERO;
         while (waited(pause)) {
             long begun = clock.nanos();
             try {
-                counts = counted(volume);
+                counts = counted();
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.DEBUG, "graphs and operations were not counted", e);
             }
@@ -170,24 +169,23 @@ final class NodeMeters implements AutoCloseable {
         }
     }
 
-    private Counts counted(VolumeId volume) {
+    private Counts counted() {
         var states = new TreeMap<String, Integer>();
         Duration lag = Duration.ZERO;
-        Optional<String> after = Optional.empty();
-        do {
-            Page<Placement> page = fleet.graphsOn(volume, new Page.Request(PAGE, after));
-            for (Placement placement : page.items()) {
-                try {
-                    Freshness found =
-                            queries.freshness(graphs.open(placement.graph()), Branch.MAIN);
-                    states.merge(word(found.state()), 1, Integer::sum);
-                    lag = lag.compareTo(found.lag()) < 0 ? found.lag() : lag;
-                } catch (HedgerowException e) {
-                    LOG.log(System.Logger.Level.DEBUG, "a graph was not counted", e);
-                }
+        List<GraphId> all;
+        try (var now = store.snapshot()) {
+            all = graphs.all(now).toList();
+        }
+        for (GraphId graph : all) {
+            try {
+                Freshness found = queries.freshness(graphs.peek(graphs.entry(graph)), Branch.MAIN);
+                states.merge(word(found.state()), 1, Integer::sum);
+                lag = lag.compareTo(found.lag()) < 0 ? found.lag() : lag;
+            } catch (HedgerowException e) {
+                LOG.log(System.Logger.Level.DEBUG, "a graph was not counted", e);
             }
-            after = page.next();
-        } while (after.isPresent());
+        }
+
         return new Counts(
                 states,
                 lag,

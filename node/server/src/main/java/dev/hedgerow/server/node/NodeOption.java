@@ -58,6 +58,41 @@ public enum NodeOption {
             "names and addresses, with commas",
             "What clients call this node, for the certificate of the cluster. It always has `localhost`, `127.0.0.1`, "
                     + "`bind` and the host of `cluster-address`."),
+    TLS_AUTHORITY(
+            "tls-authority",
+            "none",
+            "a PEM file",
+            "The authority of `tls-certificate`, which other [cells](fleet.md) then trust for this one. A public authority needs none."),
+    CELL_TOKEN(
+            "cell-token",
+            "none",
+            "a token",
+            "Makes a new node the first one of a [cell](fleet.md). `hedgerow cell create` prints the token. Later starts do not need it."),
+    PROVIDER(
+            "provider",
+            "none",
+            "local:/DIRECTORY or aws:NAME",
+            "Where the fleet gets [volumes](volumes.md). The control cell and all nodes with `on-volume` have the same one."),
+    ON_VOLUME(
+            "on-volume",
+            "false",
+            "true or false",
+            "Whether the node waits for a volume of `provider`, and keeps its data there. With `cell-token` it waits for an empty one, and otherwise it is a spare. `data` then has only the id of the instance."),
+    ZONE(
+            "zone",
+            "local",
+            "a name",
+            "The failure domain of this node, such as an availability zone. A new graph can ask for one."),
+    ADVERTISE(
+            "advertise",
+            "none",
+            "a name or an address",
+            "The host by which other cells reach the REST port of this node, if that is not `bind`."),
+    REGISTRY_GRACE(
+            "registry-grace",
+            "900",
+            "10 to 86400",
+            "For so many seconds a node accepts the tokens that it knows while it does not reach the control cell. A revocation takes at most so long."),
     UNSIGNED(
             "unsigned",
             "false",
@@ -120,6 +155,26 @@ public enum NodeOption {
             "none",
             "directories and s3://BUCKET/PREFIX, with commas",
             "Where the node can write [exports](exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
+    ARCHIVE_LOCATION(
+            "archive-location",
+            "none",
+            "a directory or s3://BUCKET/PREFIX",
+            "Where the node keeps [hibernated graphs and backups](archives.md). All nodes of a cell must reach the same one."),
+    HIBERNATE_AFTER(
+            "hibernate-after",
+            "none",
+            "a period such as 12h or 30d",
+            "Hibernates graphs that had no request for so long. Give all nodes of a cell the same value."),
+    BACKUP_INTERVAL(
+            "backup-interval",
+            "none",
+            "a period such as 15m or 6h",
+            "Backs the cell up to `archive-location`. The node of the cell that has started last decides."),
+    BACKUP_RETENTION(
+            "backup-retention",
+            "7d",
+            "a period",
+            "How long backups stay in `archive-location`. The last one of a cell or graph always stays."),
     S3_ENDPOINT(
             "s3-endpoint",
             "none",
@@ -220,7 +275,7 @@ public enum NodeOption {
             "127.0.0.1:7421",
             "HOST:PORT",
             "The address for the other nodes of a cluster. They use TLS with certificates of the cluster. "
-                    + "The node listens only there. A member keeps the address of its first start, and rejects another one. With port 0 the node chooses a free port."),
+                    + "The node listens only there. A member keeps its address until it starts with another one. With port 0 the node chooses a free port."),
     CLUSTER_LOG(
             "cluster-log",
             "256",
@@ -237,6 +292,16 @@ public enum NodeOption {
             "none",
             "a join token",
             "The token for `join`, from `hedgerow cluster token`. One node can use it, within an hour."),
+    PEERS(
+            "peers",
+            "none",
+            "HOST:PORT, with commas",
+            "The REST addresses of nodes that [form a cluster by themselves](kubernetes.md#how-the-cluster-forms), in the same order on each. This node's entry has the host of `cluster-address`."),
+    PEER_TOKEN(
+            "peer-token",
+            "none",
+            "hg_ and 32 to 128 letters or digits",
+            "The administrator's token of the cluster that `peers` form. New nodes join with it. Set it in the environment or the file, because other users can see flags."),
     INSECURE(
             "insecure",
             "false",
@@ -287,12 +352,15 @@ public enum NodeOption {
 
     /** Whether the flag has no value: {@code --insecure}. */
     boolean isFlag() {
-        return this == INSECURE || this == UNSIGNED || this == TLS;
+        return this == INSECURE || this == ON_VOLUME || this == UNSIGNED || this == TLS;
     }
 
     /** Whether its value is never shown. */
     boolean isSecret() {
-        return this == JOIN_TOKEN || this == S3_SECRET_KEY;
+        return this == CELL_TOKEN
+                || this == JOIN_TOKEN
+                || this == S3_SECRET_KEY
+                || this == PEER_TOKEN;
     }
 
     static Optional<NodeOption> of(String key) {

@@ -100,6 +100,7 @@ public final class NodeTls implements Supplier<SSLContext>, AutoCloseable {
         }
         var names = new ArrayList<>(options.names());
         names.add(configuration.bind());
+        configuration.cell().host().ifPresent(names::add);
         Path file = Cluster.forClients(data);
         return new NodeTls(new CertificateFiles(file, file), true, names, environment);
     }

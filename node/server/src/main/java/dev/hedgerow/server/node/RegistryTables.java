@@ -1,9 +1,11 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Placement;
+import dev.hedgerow.cells.Topology;
 import dev.hedgerow.dynamodb.SystemTable;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Instance;
-import dev.hedgerow.fleet.Placement;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
@@ -26,7 +28,7 @@ final class RegistryTables {
 
     private RegistryTables() {}
 
-    static List<SystemTable> of(Fleet fleet, Operations operations) {
+    static List<SystemTable> of(Fleet fleet, Cells cells, Operations operations) {
         return List.of(
                 new Registry<>(
                         new Shape(
@@ -59,16 +61,18 @@ final class RegistryTables {
                                 "hedgerow-placements",
                                 GRAPH,
                                 List.of(
-                                        new SystemTable.Index("instance-index", INSTANCE, GRAPH),
-                                        new SystemTable.Index("tier-index", TIER, GRAPH),
+                                        new SystemTable.Index("cell-index", "cell", GRAPH),
                                         new SystemTable.Index("owner-index", "owner", GRAPH))),
                         (reader, id) ->
                                 GraphId.matches(id)
-                                        ? fleet.placement(reader, new GraphId(id))
+                                        ? cells.placements().find(reader, new GraphId(id))
                                         : Optional.empty(),
                         (reader, after, limit) ->
-                                fleet.placements(reader, new Page.Request(limit, after)).items(),
-                        RegistryTables::placement),
+                                cells.placements()
+                                        .all(reader, after.map(GraphId::new))
+                                        .limit(limit)
+                                        .toList(),
+                        row -> placement(row, cells.link().topology())),
                 new OperationsTable(operations));
     }
 
@@ -146,21 +150,16 @@ final class RegistryTables {
         return item;
     }
 
-    private static Map<String, Object> placement(Placement row) {
+    private static Map<String, Object> placement(Placement row, Topology topology) {
         Map<String, Object> item = new LinkedHashMap<>();
         item.put(GRAPH, row.graph().value());
         item.put("state", word(row.state()));
-        item.put("owner", row.owner().toString());
-        item.put("tenant", row.owner().tenant());
-        item.put(TIER, row.tier());
+        item.put("owner", row.tenant() + "/" + row.actor());
+        item.put("tenant", row.tenant());
+
         row.parent().ifPresent(graph -> item.put("parentGraphId", graph.value()));
-        item.put(VOLUME, row.volume().value());
-        row.route()
-                .host()
-                .ifPresent(host -> {
-                    item.put(INSTANCE, host.instance().value());
-                    item.put("address", host.address());
-                });
+
+        topology.peer(row.cell()).ifPresent(cell -> item.put("cell", cell.name()));
         item.put("epoch", row.epoch());
         return item;
     }

@@ -11,8 +11,8 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.service.AccessTokens;
-import dev.hedgerow.store.Backup;
 import dev.hedgerow.store.Backups;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
@@ -133,6 +133,7 @@ public final class RestoredDataFolder {
         var _ =
                 store.transact(tx -> {
                     LostCommits.record(tx, backup);
+                    AccessTokens.invalidateCaches(tx);
                     return backup;
                 });
         if (lines.contains(REVOKE)) {

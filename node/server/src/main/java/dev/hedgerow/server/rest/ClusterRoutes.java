@@ -42,6 +42,8 @@ final class ClusterRoutes {
                 Route.post("/v1/cluster/join", this::join),
                 Route.post("/v1/cluster/leader", this::transfer),
                 Route.post("/v1/cluster/retention", this::setRetention),
+                Route.post("/v1/cluster/upgrade", this::upgrade),
+                Route.post("/v1/cluster/members/{node}/rotate", this::rotate),
                 Route.delete("/v1/cluster/members/{node}", this::remove),
                 Route.get("/v1/cluster/members/{node}/checksum", this::checksum));
     }
@@ -64,11 +66,11 @@ final class ClusterRoutes {
                         call.allowQueryParameters(), AccessLevel.ADMINISTER, "move ranges");
         Cluster.Move body = call.body(Cluster.Move.class);
         var named = new ArrayList<Keys>();
-        body.graph().map(Keys.OfGraph::new).ifPresent(named::add);
+
         body.table().map(table -> ofTable(table, body.segment())).ifPresent(named::add);
         body.range().map(Keys.OfRange::new).ifPresent(named::add);
         if (named.size() != 1 || (body.segment().isPresent() && body.table().isEmpty())) {
-            throw Call.invalid("Name one graph, one table or one range; only a table has segments");
+            throw Call.invalid("Name one table or one range; only a table has segments");
         }
         return shown(cluster().move(principal, named.getFirst(), body.group()));
     }
@@ -149,6 +151,19 @@ final class ClusterRoutes {
                 cluster().setRetention(principal, call.body(Cluster.ChangeRetention.class).days()));
     }
 
+    private Reply upgrade(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
+        return shown(cluster().upgrade(principal));
+    }
+
+    private Reply rotate(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
+        String node = call.parameter("node");
+        return Reply.ok(new Cluster.MemberKey(node, cluster().rotateKey(principal, node)));
+    }
+
     private Reply remove(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
         return shown(cluster().remove(principal, call.parameter("node")));
@@ -182,7 +197,8 @@ final class ClusterRoutes {
                 new Cluster(
                         members.cluster(),
                         members.members().stream().map(ClusterRoutes::member).toList(),
-                        (int) members.retention().toDays()));
+                        (int) members.retention().toDays(),
+                        members.format()));
     }
 
     private static Cluster.Member member(ClusterMember member) {

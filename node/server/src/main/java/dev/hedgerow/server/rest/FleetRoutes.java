@@ -3,8 +3,6 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
-import dev.hedgerow.api.Volume.Placement;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Target;
@@ -18,7 +16,7 @@ import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
 
-/** REST routes for instances, volumes and placements. */
+/** REST routes for instances and volumes. */
 final class FleetRoutes {
     private final RestContext restContext;
 
@@ -29,8 +27,7 @@ final class FleetRoutes {
     List<Route> routes() {
         return List.of(
                 Route.get("/v1/instances", this::instances),
-                Route.get("/v1/volumes", this::volumes),
-                Route.get("/v1/placements/{graph}", this::placement));
+                Route.get("/v1/volumes", this::volumes));
     }
 
     private ClusterUseCases fleet() {
@@ -75,11 +72,6 @@ final class FleetRoutes {
                         page.next()));
     }
 
-    private Reply placement(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(placement(fleet().placement(principal, RestContext.graph(call))));
-    }
-
     private static Instance instance(
             dev.hedgerow.fleet.Instance instance,
             List<dev.hedgerow.fleet.Volume> volumes,
@@ -117,21 +109,5 @@ final class FleetRoutes {
                 volume.instance().map(InstanceId::value),
                 volume.epoch(),
                 last);
-    }
-
-    private static Placement placement(ClusterUseCases.NamedPlacement namedPlacement) {
-        var placement = namedPlacement.placement();
-        return new Placement(
-                placement.graph().value(),
-                namedPlacement.name(),
-                placement.owner().name(),
-                placement.owner().tenant(),
-                placement.volume().value(),
-                placement.route().host().map(host -> host.instance().value()),
-                placement.parent().map(GraphId::value),
-                placement.subgraph(),
-                ResponseFormats.word(placement.state()),
-                placement.epoch(),
-                placement.route().host().map(host -> host.address()));
     }
 }

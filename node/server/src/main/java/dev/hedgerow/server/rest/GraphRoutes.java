@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.server.cell.CellRoutes;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
 import dev.hedgerow.server.http.Route;
@@ -39,7 +40,7 @@ final class GraphRoutes {
                 Route.post("/v1/graphs/{graph}/rename", this::rename),
                 Route.post("/v1/graphs/{graph}/fork", this::fork),
                 Route.get("/v1/graphs/{graph}/dump", this::dump),
-                Route.put("/v1/graphs/{graph}/dump", this::loadDump));
+                Route.put("/v1/graphs/{graph}/dump", this::loadDump).asUpload());
     }
 
     private Reply list(Call call) {
@@ -102,6 +103,7 @@ final class GraphRoutes {
                                 body.name(),
                                 body.schema().orElse(Schemas.OPEN),
                                 body.file().orElse(body.name() + ".pg"),
+                                CellRoutes.requirements(body.placement()),
                                 call.key());
         return Reply.json(201, GraphViews.graph(made));
     }

@@ -70,14 +70,15 @@ final class ImportRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.put("/v1/imports/{import}/files/{file}", this::receive),
+                Route.put("/v1/imports/{import}/files/{file}", this::receive).asUpload(),
                 Route.post("/v1/imports/{import}/proposal", this::propose),
                 Route.post("/v1/imports/{import}/load", this::load),
                 Route.delete("/v1/imports/{import}", this::end));
     }
 
     private Principal caller(Call call) {
-        return restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, ACTION);
+        // the gateway has taken the call to the cell of that graph
+        return restContext.caller(call.allowQueryParameters("graph"), AccessLevel.WRITE, ACTION);
     }
 
     private static String id(Call call) {

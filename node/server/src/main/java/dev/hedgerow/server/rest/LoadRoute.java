@@ -39,7 +39,7 @@ final class LoadRoute {
     }
 
     List<Route> routes() {
-        return List.of(Route.post("/v1/graphs/{graph}/load", this::load));
+        return List.of(Route.post("/v1/graphs/{graph}/load", this::load).asUpload());
     }
 
     /** The files and options of a load. */

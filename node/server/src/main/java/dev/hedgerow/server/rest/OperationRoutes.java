@@ -90,8 +90,8 @@ final class OperationRoutes {
     }
 
     private Target target(Principal principal, String graph) {
-        var entry = restContext.useCases().graphs().entry(principal, graph);
-        return Target.shared("graph", entry.id().value());
+
+        return Target.shared("graph", restContext.useCases().fleet().id(principal, graph).value());
     }
 
     private Reply show(Call call) {

@@ -9,12 +9,15 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.cell.CellRoutes;
+import dev.hedgerow.server.cell.ProviderRoutes;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
 import dev.hedgerow.server.rest.automation.AutomationRoutes;
 import dev.hedgerow.server.rest.source.SourceRoutes;
+import dev.hedgerow.server.rest.transfer.TransferRoutes;
 import dev.hedgerow.server.rest.view.RowViews;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.service.AccessLevel;
@@ -101,7 +104,10 @@ public final class RestContext {
         routes.addAll(new AutomationRoutes(this).routes());
         routes.addAll(new SourceRoutes(this).routes());
         routes.addAll(new StorageRoutes(this).routes());
+        routes.addAll(new TransferRoutes(this).routes());
         routes.addAll(new FleetRoutes(this).routes());
+        routes.addAll(new CellRoutes(this).routes());
+        routes.addAll(new ProviderRoutes(this).routes());
         routes.addAll(new ClusterRoutes(this).routes());
         routes.addAll(new TokenRoutes(this).routes());
         routes.addAll(sessions.routes());
@@ -134,7 +140,7 @@ public final class RestContext {
      * {@link #caller(Call)} for the few routes that a token which is limited to stored queries may
      * use.
      */
-    Principal anyCaller(Call call) {
+    public Principal anyCaller(Call call) {
         return admitted(call, anyAuthenticated(call));
     }
 
@@ -190,9 +196,12 @@ public final class RestContext {
 
     /** {@link #authenticated(Call)} that accepts a token which is limited to stored queries. */
     Principal anyAuthenticated(Call call) {
-        return useCases()
-                .accessTokens()
-                .anyCaller(required(call.token().or(() -> sessions.secret(call))));
+        return useCases().accessTokens().anyCaller(secret(call));
+    }
+
+    /** The bearer token of a call, or that of its session. */
+    public String secret(Call call) {
+        return required(call.token().or(() -> sessions.secret(call)));
     }
 
     /** Says later whether the token or session of a call is still valid. */
@@ -216,7 +225,7 @@ public final class RestContext {
         return token.orElseThrow(() ->
                 HedgerowException.of(
                         Failure.UNAUTHENTICATED,
-                        "The request has no bearer token; send the one in the file 'token' of the node's data directory"));
+                        "The request has no bearer token; send the one in the file 'token' of the node's data directory, in a fleet that of the control cell"));
     }
 
     public static String graph(Call call) {

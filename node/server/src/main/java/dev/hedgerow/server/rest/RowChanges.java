@@ -2,10 +2,10 @@ package dev.hedgerow.server.rest;
 
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.service.RowChange;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -24,6 +24,9 @@ final class TokenRoutes {
 
     List<Route> routes() {
         return List.of(
+                Route.get("/v1/tenants", this::tenants),
+                Route.post("/v1/tenants", this::createTenant),
+                Route.post("/v1/tenants/{tenant}/tokens", this::admitToTenant),
                 Route.get("/v1/tokens", this::list),
                 Route.post("/v1/tokens", this::create),
                 Route.get("/v1/tokens/self", this::self),
@@ -82,21 +85,59 @@ final class TokenRoutes {
                         principal.actor(),
                         principal.tenant(),
                         ResponseFormats.word(principal.right()),
-                        principal.scope().graphs().map(_ -> names(principal)),
+                        principal.scope().graphs().map(_ -> tokens().names(principal.scope())),
                         principal.scope().branches(),
                         principal.scope().queries().map(List::copyOf)));
     }
 
-    private List<String> names(Principal principal) {
-        return restContext.useCases().graphs().list(principal, "*", Optional.empty(), 1000).stream()
-                .map(entry -> entry.name())
-                .toList();
+    private Reply tenants(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
+        int limit = RestContext.limit(call);
+        List<Token.Tenant> page =
+                tokens().tenants(principal, call.query("after").orElse(""), limit).stream()
+                        .map(TokenRoutes::tenant)
+                        .toList();
+        return Reply.ok(
+                new Token.TenantPage(
+                        page,
+                        page.size() == limit
+                                ? Optional.of(page.getLast().name())
+                                : Optional.empty()));
+    }
+
+    private Reply createTenant(Call call) {
+        Principal principal =
+                restContext.caller(
+                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "create tenants");
+        return Reply.json(
+                201,
+                tenant(
+                        tokens().createTenant(
+                                        principal,
+                                        call.body(Token.CreateTenant.class).name(),
+                                        call.key())));
+    }
+
+    private Reply admitToTenant(Call call) {
+        Principal principal = restContext.caller(call.allowQueryParameters());
+        call.requireNoFields();
+        return Reply.json(
+                201,
+                tenant(tokens().admitToTenant(principal, call.parameter("tenant"), call.key())));
+    }
+
+    private static Token.Tenant tenant(TokenUseCases.Tenant tenant) {
+        return new Token.Tenant(tenant.name(), tenant.graphs(), tenant.secret());
     }
 
     private Reply revoke(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
         var revokedToken = tokens().revoke(principal, call.parameter("token"), call.key());
-        return Reply.ok(new Token.Revoked(revokedToken.id(), revokedToken.actor()));
+        return Reply.ok(
+                new Token.Revoked(
+                        revokedToken.id(),
+                        revokedToken.actor(),
+                        Optional.of(revokedToken.unconfirmed()).filter(nodes -> !nodes.isEmpty())));
     }
 
     private static Token token(TokenUseCases.TokenDetails tokenDetails) {

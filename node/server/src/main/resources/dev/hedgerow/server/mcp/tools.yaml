@@ -36,6 +36,7 @@ tools:
       limit: {type: integer, optional: true, minimum: 1, maximum: 100, default: 25}
     output:
       graphs: {type: array, items: {type: object, required: [name, commit, counts], properties: {name: {type: string}, commit: {type: string}, counts: {type: object}}}}
+      offline: {type: array, optional: true, items: {type: object}}
       next: {type: string, optional: true}
 
   - name: describe_schema

@@ -25,7 +25,7 @@ tags:
   - {name: cypher, description: "Cypher queries, and the releases that decide which commit they read"}
   - {name: sources, description: "Databases and directories that graphs are kept equal to"}
   - {name: operations, description: "Background operations and their steps"}
-  - {name: fleet, description: "Instances, volumes and placements"}
+  - {name: fleet, description: "Cells, tiers, instances, volumes and placements"}
   - {name: cluster, description: "The members of a cluster"}
   - {name: tables, description: "Operations of the DynamoDB API"}
   - {name: access, description: "Access tokens and access keys"}
@@ -131,6 +131,89 @@ paths:
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       responses:
         "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/moves:
+    post:
+      tags: [graphs]
+      operationId: moveGraph
+      description: |
+        Moves a graph with its history and subgraphs to another cell. Requests continue. Only for the operator.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/moves/plan:
+    post:
+      tags: [graphs]
+      operationId: planMove
+      description: |
+        Checks a move. Changes nothing.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
+      responses:
+        "200": {description: "The plan", content: {application/json: {schema: {$ref: "#/components/schemas/MovePlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/hibernate:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: hibernateGraph
+      description: |
+        Keeps the rows of the graph in the archive location, until the next request for them.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/wake:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: wakeGraph
+      description: |
+        Wakes a hibernated graph. After 20 seconds it fails with `not_ready`, and the graph continues to wake.
+      responses:
+        "200": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/backup:
+    parameters: [{$ref: "#/components/parameters/graph"}]
+    post:
+      tags: [graphs]
+      operationId: backUpGraph
+      description: |
+        Backs the graph up to the archive location, incrementally.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/backups:
+    post:
+      tags: [graphs]
+      operationId: backUpCell
+      description: |
+        Backs the cell of this node up to the archive location now, incrementally.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    get:
+      tags: [graphs]
+      operationId: listBackups
+      description: |
+        The archived backups of the graphs that have had a name, or else those of this node's cell.
+      parameters: [{name: graph, in: query, description: "A name", schema: {type: string}}]
+      responses:
+        "200": {description: "The backups", content: {application/json: {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/restores:
+    post:
+      tags: [graphs]
+      operationId: restoreBackup
+      description: |
+        Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RestoreBackup"}}}}
+      responses:
+        "201": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/erase:
     parameters: [{$ref: "#/components/parameters/graph"}]
@@ -433,7 +516,7 @@ paths:
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}/files/{file}:
-    parameters: [{$ref: "#/components/parameters/import"}, {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}, {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}]
     put:
       tags: [rows]
       operationId: sendImportFile
@@ -447,7 +530,7 @@ paths:
         "200": {description: The file has arrived, content: {application/json: {schema: {$ref: "#/components/schemas/ImportFile"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}/proposal:
-    parameters: [{$ref: "#/components/parameters/import"}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
     post:
       tags: [rows]
       operationId: proposeImport
@@ -465,7 +548,7 @@ paths:
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}/load:
-    parameters: [{$ref: "#/components/parameters/import"}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
     post:
       tags: [rows]
       operationId: loadImport
@@ -484,7 +567,7 @@ paths:
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
         default: {$ref: "#/components/responses/problem"}
   /v1/imports/{import}:
-    parameters: [{$ref: "#/components/parameters/import"}]
+    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
     delete:
       tags: [rows]
       operationId: endImport
@@ -1306,6 +1389,24 @@ paths:
       responses:
         "200": {description: The instances, content: {application/json: {schema: {$ref: "#/components/schemas/InstancePage"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/provider:
+    get:
+      tags: [fleet]
+      operationId: showProvider
+      description: Asks the provider for its instances, volumes and snapshots. It needs no answer of their cells.
+      responses:
+        "200": {description: The provider, content: {application/json: {schema: {$ref: "#/components/schemas/Provider"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/provider/operations:
+    post:
+      tags: [fleet]
+      operationId: startProviderTask
+      description: Replaces an instance, or creates, grows or snapshots a volume. This needs the right to administer the fleet.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ProviderTask"}}}}
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/volumes:
     get:
       tags: [fleet]
@@ -1320,7 +1421,159 @@ paths:
       tags: [fleet]
       operationId: showPlacement
       responses:
-        "200": {description: The volume that the graph belongs to, content: {application/json: {schema: {$ref: "#/components/schemas/Placement"}}}}
+        "200": {description: The cell of the graph, content: {application/json: {schema: {$ref: "#/components/schemas/Placement"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/allocations/{name}:
+    parameters: [{name: name, in: path, required: true, schema: {type: string}}]
+    get:
+      tags: [fleet]
+      operationId: explainPlacement
+      description: Says which cell would get a new graph of this name, and why the others would not.
+      parameters: [{name: tier, in: query, schema: {type: string}}, {name: zone, in: query, schema: {type: string}}, {name: cell, in: query, schema: {type: string}}, {name: parent, in: query, schema: {type: string}}]
+      responses:
+        "200": {description: The cells that were considered, content: {application/json: {schema: {$ref: "#/components/schemas/PlacementExplanation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells:
+    get:
+      tags: [fleet]
+      operationId: listCells
+      description: Lists the cells of the fleet. Only the tenant `default` operates it.
+      responses:
+        "200": {description: The cells, content: {application/json: {schema: {$ref: "#/components/schemas/Cells"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [fleet]
+      operationId: createCell
+      description: Adds a cell. For one that has no node yet, it replaces the token.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateCell"}}}}
+      responses:
+        "201": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    delete:
+      tags: [fleet]
+      operationId: removeCell
+      description: Removes a cell permanently. It fails with `wrong_state` while the cell has graphs.
+      parameters: [{name: lost, in: query, description: Gives up the graphs of a silent cell, schema: {type: boolean}}, {$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/cordon:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [fleet]
+      operationId: cordonCell
+      description: The cell serves its graphs, and gets no new ones.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/uncordon:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [fleet]
+      operationId: uncordonCell
+      description: The cell gets new graphs again.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/drain:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [fleet]
+      operationId: drainCell
+      description: Cordons a cell and moves its graphs to the others of its tier. It fails with `no_capacity` unless all fit.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/plan:
+    get:
+      tags: [fleet]
+      operationId: planMoves
+      description: Says what a rebalance would move, or the drain of a cell.
+      parameters: [{name: drain, in: query, description: The name of a cell, schema: {type: string}}]
+      responses:
+        "200": {description: The plan, content: {application/json: {schema: {$ref: "#/components/schemas/FleetPlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/rebalance:
+    post:
+      tags: [fleet]
+      operationId: rebalanceFleet
+      description: Moves graphs until the cells of each tier have a similar load.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/reconcile:
+    post:
+      tags: [fleet]
+      operationId: reconcileFleet
+      description: Compares registry, cells and volumes. The output of the operation has the `findings`.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Reconcile"}}}}
+      responses:
+        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/graphs:
+    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
+    get:
+      tags: [fleet]
+      operationId: listCellGraphs
+      description: Lists the graphs of all tenants in a cell by id, with the deleted and the arriving ones.
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: The placements, content: {application/json: {schema: {$ref: "#/components/schemas/PlacementPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tiers:
+    get:
+      tags: [fleet]
+      operationId: listTiers
+      description: Lists the tiers that a new graph can ask for.
+      responses:
+        "200": {description: The tiers, content: {application/json: {schema: {$ref: "#/components/schemas/Tiers"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tiers/{tier}:
+    parameters: [{name: tier, in: path, required: true, schema: {type: string}}]
+    put:
+      tags: [fleet]
+      operationId: putTier
+      description: Creates a tier, or replaces all its limits.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutTier"}}}}
+      responses:
+        "200": {description: The tier, content: {application/json: {schema: {$ref: "#/components/schemas/Tier"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants:
+    get:
+      tags: [access]
+      operationId: listTenants
+      description: Lists the tenants by name.
+      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      responses:
+        "200": {description: The tenants, content: {application/json: {schema: {$ref: "#/components/schemas/TenantPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [access]
+      operationId: createTenant
+      description: Creates a tenant with a token that administers it.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateTenant"}}}}
+      responses:
+        "201": {description: The tenant, content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants/{tenant}/tokens:
+    parameters: [{name: tenant, in: path, required: true, schema: {type: string}}]
+    post:
+      tags: [access]
+      operationId: createTenantToken
+      description: Creates a further token that administers the tenant.
+      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      responses:
+        "201": {description: The tenant, content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/cluster:
     get:
@@ -1342,7 +1595,7 @@ paths:
       tags: [cluster]
       operationId: moveRange
       description: |
-        Splits a graph or a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated
+        Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated
         request changes nothing. This needs the right to administer all graphs.
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveRange"}}}}
       responses:
@@ -1377,6 +1630,23 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeLeader"}}}}
       responses:
         "200": {description: The members of the cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/upgrade:
+    post:
+      tags: [cluster]
+      operationId: upgradeCluster
+      description: Activates the newest format. All members must run and support it. This needs the right to administer.
+      responses:
+        "200": {description: The cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/members/{node}/rotate:
+    parameters: [{name: node, in: path, required: true, description: The id of the member, schema: {type: string}}]
+    post:
+      tags: [cluster]
+      operationId: rotateMemberKey
+      description: Gives a running member a new key and certificate. This needs the right to administer.
+      responses:
+        "200": {description: The new certificate, content: {application/json: {schema: {$ref: "#/components/schemas/MemberKey"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/cluster/retention:
     post:
@@ -1689,6 +1959,7 @@ components:
     limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
     after: {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
     numbers: {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {enum: [plain, safe]}}
+    importGraph: {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
     import: {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
     idempotencyKey: {name: Idempotency-Key, in: header, description: "1 to 128 characters that the client chooses, different for each write", schema: {type: string, minLength: 1, maxLength: 128}}
     lockToken: {name: X-Materialization-Lock-Token, in: header, description: "The token of a materialization lock that the caller holds", schema: {type: string}}
@@ -1728,6 +1999,19 @@ components:
         allowProtected: {type: boolean, description: "Whether it may commit to a protected main"}
         replace: {type: boolean, description: "Whether it replaces a source, and the rows of existing types"}
       additionalProperties: false
+    ArchivedBackup:
+      description: "A backup in the archive location."
+      type: object
+      required: [id, at]
+      properties:
+        id: {type: string}
+        at: {type: string, format: date-time, description: "It has every commit before this time"}
+    ArchivedBackups:
+      description: "Backups, newest first."
+      type: object
+      required: [backups]
+      properties:
+        backups: {type: array, items: {$ref: "#/components/schemas/ArchivedBackup"}}
     Backup:
       description: "A backup on the node's machine, and the newest transaction in it."
       type: object
@@ -1779,6 +2063,41 @@ components:
         graphs: {type: integer}
         bytes: {type: integer}
         memoryBytes: {type: integer}
+    Cell:
+      description: "One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat."
+      type: object
+      required: [name, number, state, silent, tier, members, graphs, slots, storedBytes, freeBytes, memoryBytes]
+      properties:
+        name: {type: string}
+        number: {type: integer, description: "0 for the control cell"}
+        state: {type: string, enum: [joining, ready, cordoned, removed]}
+        silent: {type: boolean, description: "Whether its heartbeats are missing"}
+        tier: {type: string}
+        members: {type: array, items: {$ref: "#/components/schemas/CellMember"}}
+        graphs: {type: integer, description: "Its taken slots: with deleted and arriving graphs, without subgraphs"}
+        slots: {type: integer}
+        storedBytes: {type: integer}
+        freeBytes: {type: integer}
+        memoryBytes: {type: integer, description: "Of the graphs that are loaded for queries"}
+        heartbeatAt: {type: string, format: date-time}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
+        token: {type: string, description: "For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it."}
+    CellMember:
+      description: "A node of a cell."
+      type: object
+      required: [instance, url, zone, volumes]
+      properties:
+        instance: {type: string}
+        url: {type: string}
+        zone: {type: string}
+        volumes: {type: array, items: {type: string}}
+    Cells:
+      description: "All cells by number, and the graphs that are moving between them."
+      type: object
+      required: [cells, moves]
+      properties:
+        cells: {type: array, items: {$ref: "#/components/schemas/Cell"}}
+        moves: {type: array, items: {$ref: "#/components/schemas/Placement"}}
     Change:
       description: "A changed row: `data` has the new values and `before` the old ones. The feed has no `before`. In an open graph they have the properties, `type` is the first label, and `key` is the element id."
       type: object
@@ -1886,11 +2205,12 @@ components:
     Cluster:
       description: "A cluster with its members."
       type: object
-      required: [id, members, retentionDays]
+      required: [id, members, retentionDays, format]
       properties:
         id: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/Member"}}
         retentionDays: {type: integer, description: "How long old versions of tables, operations and tokens are kept"}
+        format: {type: integer, description: "Of the data and messages that the members write"}
     Column:
       description: "A column's name and its Cypher type; `ANY` when its values have several."
       type: object
@@ -2031,6 +2351,14 @@ components:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
         from: {type: string, description: "A view. Default: `main`."}
       additionalProperties: false
+    CreateCell:
+      description: "A request to add a cell."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        tier: {type: string, description: "Default: standard"}
+      additionalProperties: false
     CreateGraph:
       description: "A request to create a graph."
       type: object
@@ -2039,6 +2367,7 @@ components:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
         schema: {type: string, description: "The text of a .pg file. Without it the graph is open: it takes any labels and properties."}
         file: {type: string, description: "The file name in error messages. Default: the name with `.pg`."}
+        placement: {$ref: "#/components/schemas/Requirements"}
       additionalProperties: false
     CreateKey:
       description: "A request to create a key."
@@ -2059,6 +2388,13 @@ components:
         at: {type: string, description: "A view. Default: `main`."}
         message: {type: string, maxLength: 4096}
       additionalProperties: false
+    CreateTenant:
+      description: "A request to create a tenant."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+      additionalProperties: false
     CreateToken:
       description: "A request to create a token."
       type: object
@@ -2066,7 +2402,7 @@ components:
       properties:
         name: {type: string, minLength: 1, maxLength: 128, description: "The actor of commits and operations"}
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
-        graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs. The token sees only these. Default: all graphs. An empty list means none."}
+        graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none."}
         branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none."}
         queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
@@ -2210,6 +2546,12 @@ components:
         limit: {type: integer, minimum: 1, maximum: 1000, default: 100}
         after: {type: object, description: "`next` of the previous page"}
       additionalProperties: false
+    FleetPlan:
+      description: "What a drain or a rebalance would move."
+      type: object
+      required: [transfers]
+      properties:
+        transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
     Fork:
       description: "A request to fork a graph."
       type: object
@@ -2266,7 +2608,7 @@ components:
     Graph:
       description: "A graph with its default branch, row counts and last operation."
       type: object
-      required: [id, name, tenant, createdAt, schemaVersion, branch, commit, counts]
+      required: [id, name, tenant, createdAt, schemaVersion, branch, commit, counts, hibernated]
       properties:
         id: {type: string}
         name: {type: string}
@@ -2278,13 +2620,16 @@ components:
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
         freshness: {$ref: "#/components/schemas/Freshness"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
+        hibernated: {type: boolean, description: "Whether its rows are in the archive location, until the next request for them"}
     GraphPage:
-      description: "A page of graphs. `next` is the position of the next page, empty on the last one."
+      description: "A page of graphs."
       type: object
       required: [graphs]
       properties:
         graphs: {type: array, items: {$ref: "#/components/schemas/Graph"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        offline: {type: array, items: {$ref: "#/components/schemas/OfflineGraph"}, description: "In the order by name: further graphs of this page"}
+        silentCells: {type: array, items: {type: string}, description: "In other orders: they did not answer, so their graphs are missing"}
     GraphPlan:
       description: "The graphs with the same plan. Without steps and refusals, they have the schema already."
       type: object
@@ -2397,7 +2742,7 @@ components:
       required: [id, state, address, zone, tier, epoch, volumes]
       properties:
         id: {type: string}
-        state: {type: string, enum: [joining, ready, cordoned, draining, retired, lost]}
+        state: {type: string, enum: [joining, ready, retired, lost]}
         address: {type: string}
         zone: {type: string}
         tier: {type: string}
@@ -2407,12 +2752,13 @@ components:
         volumes: {type: array, items: {type: string}}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     InstancePage:
-      description: "A page of instances. `next` is the position of the next page, empty on the last one."
+      description: "A page of instances."
       type: object
       required: [instances]
       properties:
         instances: {type: array, items: {$ref: "#/components/schemas/Instance"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their instances are missing"}
     JoinAnswer:
       description: "What a member gives to a new node."
       type: object
@@ -2498,6 +2844,13 @@ components:
         at: {type: string, description: "The timestamp at which the member was read"}
         rows: {type: integer, description: "Rows of all graphs, tables and registries"}
         crc: {type: string, description: "CRC-32C of all rows, in hexadecimal digits"}
+    MemberKey:
+      description: "The certificate of a member."
+      type: object
+      required: [node, generation]
+      properties:
+        node: {type: string}
+        generation: {type: integer, description: "How often its key was replaced"}
     Merge:
       description: "A request to merge a branch into another one."
       type: object
@@ -2539,13 +2892,29 @@ components:
         message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
         reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
       additionalProperties: false
+    MoveGraph:
+      description: "A request to move a graph with its subgraphs."
+      type: object
+      required: [graph, to]
+      properties:
+        graph: {type: string, description: "A name, or the id of any tenant's graph"}
+        to: {type: string, description: "The name of a cell"}
+      additionalProperties: false
+    MovePlan:
+      description: "What a move would do."
+      type: object
+      required: [graphs, from, to, bytes]
+      properties:
+        graphs: {type: array, items: {type: string}, description: "The graph and its subgraphs"}
+        from: {type: string}
+        to: {type: string}
+        bytes: {type: integer, description: "On disk, approximately"}
     MoveRange:
-      description: "A request to give a graph, a table or a range to a group. It has exactly one of the three."
+      description: "A request to give a table or a range to a group. It has exactly one of the two."
       type: object
       required: [group]
       properties:
         group: {type: integer, minimum: 0, maximum: 7, description: "An existing group, or the next number for a new one"}
-        graph: {type: string}
         table: {type: string}
         segment: {type: string, description: "Only these items of the table, as in a parallel scan: `0/2` is the first half"}
         range: {type: string, description: "The first key of a range"}
@@ -2612,6 +2981,14 @@ components:
         key: {type: array, items: {type: string}}
         properties: {type: array, items: {$ref: "#/components/schemas/Property"}}
         description: {type: string}
+    OfflineGraph:
+      description: "A graph whose cell did not answer for it."
+      type: object
+      required: [id, name, cell]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        cell: {type: string}
     OpenReview:
       description: "A request to open a review."
       type: object
@@ -2660,12 +3037,13 @@ components:
         context: {type: object, additionalProperties: {type: string}}
         fix: {type: string, description: "What to do"}
     OperationPage:
-      description: "A page of operations. `next` is the position of the next page, empty on the last one."
+      description: "A page of operations."
       type: object
       required: [operations]
       properties:
         operations: {type: array, items: {$ref: "#/components/schemas/Operation"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their operations are missing"}
     Passage:
       description: "The part of a property that matches best, or the beginning of an embedded text."
       type: object
@@ -2697,21 +3075,45 @@ components:
         previous: {type: string, description: "The commit that a rollback returns to"}
         reason: {type: string, description: "Why it was promoted although a check fails"}
     Placement:
-      description: "The volume and the instance of a graph's projection."
+      description: "The cell of a graph."
       type: object
-      required: [graph, name, owner, tenant, volume, subgraph, state, epoch]
+      required: [graph, name, owner, tenant, cell, tier, state, epoch, route]
       properties:
         graph: {type: string}
         name: {type: string}
-        owner: {type: string}
+        owner: {type: string, description: "Who created it"}
         tenant: {type: string}
-        volume: {type: string}
-        instance: {type: string}
+        cell: {type: string}
+        tier: {type: string}
         parent: {type: string}
-        subgraph: {type: boolean}
-        state: {type: string, enum: [reserved, creating, active, moving, deleting, deleted]}
-        epoch: {type: integer}
-        route: {type: string}
+        state: {type: string, enum: [reserved, active, moving, deleted]}
+        destination: {type: string, description: "The cell to which it is moving"}
+        epoch: {type: integer, description: "Grows with each attempt to move it"}
+        route: {type: array, items: {type: string}, description: "The URLs of the cell's nodes. Every other node forwards to them."}
+    PlacementCandidate:
+      description: "A cell that was considered."
+      type: object
+      required: [cell, graphs, freeBytes, load]
+      properties:
+        cell: {type: string}
+        graphs: {type: integer}
+        freeBytes: {type: integer}
+        load: {type: number, description: "Its graphs with the new one, divided by its slots and by the free part of its disk. The lowest wins."}
+        refusal: {type: string, description: "Absent if it can take the graph"}
+    PlacementExplanation:
+      description: "Where a new graph would go."
+      type: object
+      required: [candidates]
+      properties:
+        chosen: {type: string, description: "Absent if no cell can take it"}
+        candidates: {type: array, items: {$ref: "#/components/schemas/PlacementCandidate"}}
+    PlacementPage:
+      description: "A page of placements. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [placements]
+      properties:
+        placements: {type: array, items: {$ref: "#/components/schemas/Placement"}}
+        next: {type: string}
     PlanStep:
       description: "A step of the last plan; steps of subqueries are indented."
       type: object
@@ -2807,6 +3209,51 @@ components:
         target: {type: string, description: "The node type; `Type.property` if the values are not its keys"}
         rows: {type: integer, description: "The number of rows with a value"}
         matches: {type: integer, description: "The number of values that have a node in the files or in the graph"}
+    Provider:
+      description: "The machines and volumes that the provider has for this fleet."
+      type: object
+      required: [name, instances, volumes, problems]
+      properties:
+        name: {type: string, description: "Its setting; `none` without a provider"}
+        instances: {type: array, items: {$ref: "#/components/schemas/ProviderInstance"}}
+        volumes: {type: array, items: {$ref: "#/components/schemas/ProviderVolume"}}
+        problems: {type: array, items: {type: string}, description: "What an operator has to repair"}
+    ProviderInstance:
+      description: "An instance of the provider."
+      type: object
+      required: [id, handle, zone, state, volumes]
+      properties:
+        id: {type: string}
+        handle: {type: string, description: "The provider's name for it"}
+        zone: {type: string}
+        state: {type: string, enum: [new, spare, attached, stopped], description: "`new` waits for an empty volume, and `spare` for that of another instance"}
+        volumes: {type: array, items: {type: string}}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
+    ProviderTask:
+      description: "A request to change an instance or a volume."
+      type: object
+      required: [kind, target]
+      properties:
+        kind: {type: string, enum: [replace-instance, create-volume, grow-volume, snapshot-volume, delete-snapshot]}
+        target: {type: string, description: "An instance for the first two kinds, and otherwise a volume"}
+        spare: {type: string, description: "For a replacement; any in the zone by default"}
+        gibibytes: {type: integer, description: "The size of a new or grown volume"}
+        snapshot: {type: string, description: "Its name"}
+      additionalProperties: false
+    ProviderVolume:
+      description: "A volume of the provider, with the whole store of a cell."
+      type: object
+      required: [id, handle, zone, gibibytes, epoch, snapshots]
+      properties:
+        id: {type: string}
+        handle: {type: string}
+        zone: {type: string}
+        gibibytes: {type: integer}
+        epoch: {type: integer, description: "Grows with each attachment"}
+        instance: {type: string}
+        cell: {type: string}
+        snapshots: {type: array, items: {$ref: "#/components/schemas/VolumeSnapshot"}}
+        lastOperation: {$ref: "#/components/schemas/Operation"}
     PutSchedule:
       description: "A request to run an action regularly, with either an interval or a cron expression."
       type: object
@@ -2818,13 +3265,21 @@ components:
         cron: {type: string, examples: ["0 3 * * *"], description: "Minute, hour, day, month and weekday, as in crontab"}
         zone: {type: string, description: "Of `cron`; default: UTC"}
       additionalProperties: false
+    PutTier:
+      description: "All limits of a tier."
+      type: object
+      properties:
+        slots: {type: integer, minimum: 1, maximum: 1000000, description: "Default: 100,000"}
+        graphBytes: {type: integer}
+        queryBytes: {type: integer}
+      additionalProperties: false
     PutWebhook:
       description: "A request to post events to a URL."
       type: object
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "graph.stale", "review.opened", "review.returned", "review.merged", "review.closed", "branch.committed"]}}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "graph.stale", "review.opened", "review.returned", "review.merged", "review.closed", "branch.committed"]}}
         graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
         branch: {type: string, description: "For `branch.committed`; default: `main`"}
       additionalProperties: false
@@ -2925,6 +3380,12 @@ components:
       properties:
         ranges: {type: array, items: {$ref: "#/components/schemas/Range"}}
         groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
+    Reconcile:
+      description: "A request to compare registry, cells and volumes."
+      type: object
+      properties:
+        apply: {type: boolean, description: "Whether to make the proposed repairs, which change only the registry"}
+      additionalProperties: false
     Release:
       description: "The commit that readers of a branch see."
       type: object
@@ -2958,6 +3419,15 @@ components:
         behind: {type: integer, description: "The committed log entries that it has not applied"}
         bytes: {type: integer, description: "The approximate size of the member's storage for all groups"}
         clockOffsetMillis: {type: integer, description: "How far the member's wall clock is ahead of the cluster's time"}
+    Requirements:
+      description: "Where a new graph may be placed. All that are given must hold."
+      type: object
+      properties:
+        tier: {type: string, description: "Default: standard, unless a cell or a parent decides"}
+        zone: {type: string, description: "Of a member of the cell"}
+        cell: {type: string}
+        parent: {type: string, description: "A graph. The new one stays in its cell, and moves with it."}
+      additionalProperties: false
     Resolution:
       description: "The resolution of one conflict."
       type: object
@@ -2978,6 +3448,15 @@ components:
         ifHead: {type: string, description: "The restore is refused if the branch has another head"}
         message: {type: string, maxLength: 4096}
         preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
+      additionalProperties: false
+    RestoreBackup:
+      description: "A request to create a graph from a backup."
+      type: object
+      required: [graph, name]
+      properties:
+        graph: {type: string, description: "The name at the time of the backup"}
+        backup: {type: string, description: "Its id. Default: the newest."}
+        name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
       additionalProperties: false
     RetainGraph:
       description: "The new retention of a graph."
@@ -3077,6 +3556,7 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
+        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the revocation. They refuse the token after `registry-grace` at the latest."}
     Row:
       description: "One row of a mutation. A node row has a `type`. An edge row has an `edge`, and the keys of its ends in `from` and `to`."
       type: object
@@ -3472,6 +3952,36 @@ components:
         dependsOn: {type: array, items: {type: string}, description: "Tasks, or ids of operations, that must succeed first"}
         maxWaitMs: {type: integer, minimum: 1, maximum: 604800000, default: 86400000, description: "How long it waits for these before it fails"}
       additionalProperties: false
+    Tenant:
+      description: "A namespace of graphs and tokens."
+      type: object
+      required: [name, graphs]
+      properties:
+        name: {type: string}
+        graphs: {type: integer}
+        token: {type: string, description: "The secret of a new administrator. Only the first response to the request contains it."}
+    TenantPage:
+      description: "A page of tenants. `next` is the position of the next page, empty on the last one."
+      type: object
+      required: [tenants]
+      properties:
+        tenants: {type: array, items: {$ref: "#/components/schemas/Tenant"}}
+        next: {type: string}
+    Tier:
+      description: "A class of cells, with the limits of the graphs in them."
+      type: object
+      required: [name, slots]
+      properties:
+        name: {type: string}
+        slots: {type: integer, description: "Graphs in one cell"}
+        graphBytes: {type: integer, description: "Of one graph on disk, with its history; absent for no limit"}
+        queryBytes: {type: integer, description: "The working memory of one token on one node; absent for the limit of the node"}
+    Tiers:
+      description: "All tiers, by name."
+      type: object
+      required: [tiers]
+      properties:
+        tiers: {type: array, items: {$ref: "#/components/schemas/Tier"}}
     Token:
       description: "An access token."
       type: object
@@ -3495,6 +4005,14 @@ components:
       properties:
         tokens: {type: array, items: {$ref: "#/components/schemas/Token"}}
         next: {type: string}
+    Transfer:
+      description: "So many graphs would move from one cell to another."
+      type: object
+      required: [source, destination, graphs]
+      properties:
+        source: {type: string}
+        destination: {type: string}
+        graphs: {type: integer}
     UndeleteGraph:
       description: "A request to undelete a graph."
       type: object
@@ -3545,12 +4063,22 @@ components:
         epoch: {type: integer}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     VolumePage:
-      description: "A page of volumes. `next` is the position of the next page, empty on the last one."
+      description: "A page of volumes."
       type: object
       required: [volumes]
       properties:
         volumes: {type: array, items: {$ref: "#/components/schemas/Volume"}}
-        next: {type: string}
+        next: {type: string, description: "The position of the next page, empty on the last one"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their volumes are missing"}
+    VolumeSnapshot:
+      description: "A copy of a volume at one moment. It can be used when its state is `completed`."
+      type: object
+      required: [name, handle, state, createdAt]
+      properties:
+        name: {type: string}
+        handle: {type: string}
+        state: {type: string}
+        createdAt: {type: string, format: date-time}
     Webhook:
       description: "A receiver of events."
       type: object

@@ -49,7 +49,7 @@ class DeletedGraphTest {
             String graph = "/v1/graphs/doomed";
             server.post(graph + "/branches", Map.of("name", "try"));
             server.post(graph + "/release", Map.of("action", "promote"));
-            Files.createDirectories(onVolume(data, id).resolve("1"));
+
             String secret =
                     server.post("/v1/tokens", Map.of("name", "a", "graphs", List.of("doomed")))
                             .text("token");
@@ -78,8 +78,8 @@ class DeletedGraphTest {
         }
         // the catalog keeps one row, so that the id is never used again
         assertThat(keys(data, new Subspace(18, "graph"), id)).hasSize(1);
-        // and the placement has the state deleted
-        assertThat(keys(data, new Subspace(17, "fleet"), id))
+        // and the placement has the state purged
+        assertThat(keys(data, new Subspace(30, "cells"), id))
                 .containsExactly("[placement, %s]".formatted(id));
         assertThat(keys(data, new Subspace(19, "query"), id)).isEmpty();
     }
@@ -234,17 +234,6 @@ class DeletedGraphTest {
         var unchanged = Map.of("cypher", "MERGE (:Town {code: 'A'})");
         while (!server.post("/v1/graphs/kept/query", unchanged).code().equals(code)) {
             Thread.onSpinWait();
-        }
-    }
-
-    /** The folder of a graph on the volume. */
-    private static Path onVolume(Path data, String id) throws IOException {
-        try (var volumes = Files.list(data.resolve("volumes"))) {
-            return volumes.filter(Files::isDirectory)
-                    .findFirst()
-                    .orElseThrow()
-                    .resolve("graphs")
-                    .resolve(id);
         }
     }
 

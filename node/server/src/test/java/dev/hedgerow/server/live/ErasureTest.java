@@ -523,7 +523,8 @@ final class ErasureTest {
             try (var three = LiveServer.joining(folder.resolve("3"), one)) {
                 commit = fill(two);
                 if (inOwnGroup) {
-                    ok(one.post("/v1/ranges/move", Map.of("graph", "shop", "group", 1)));
+                    String all = one.get("/v1/ranges").json().at("/ranges/0/from").asString();
+                    ok(one.post("/v1/ranges/move", Map.of("range", all, "group", 1)));
                     query(
                             one,
                             "open",

@@ -2,6 +2,9 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.machines.Provider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -26,7 +29,9 @@ class IdempotencyTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = new LiveServer(folder);
+        server =
+                LiveServer.withFlags(
+                        folder, List.of("--provider", "local:" + folder.resolve("pool")));
         server.towns("towns");
         server.post("/v1/graphs/towns/branches", Map.of("name", "old"));
         server.post("/v1/graphs/towns/branches", Map.of("name", "new"));
@@ -93,6 +98,7 @@ class IdempotencyTest {
         tokens(writes);
         automation(writes);
         sources(writes);
+        volumes(writes);
 
         tables(writes);
         server.towns("spare");
@@ -126,6 +132,7 @@ class IdempotencyTest {
         writes.put(
                 "DELETE /v1/graphs/{graph}",
                 new Write("/v1/graphs/cities", null, "/v1/graphs/spare", null));
+        transfers(writes, graph);
         return writes;
     }
 
@@ -175,7 +182,35 @@ class IdempotencyTest {
                 new Write(fed.path("/source"), null, "/v1/graphs/towns/source", null));
     }
 
+    private static void fleet(Map<String, Write> writes) {
+        put(writes, "POST /v1/cells", "/v1/cells", Map.of("name", "made"), Map.of("name", "other"));
+        for (String action : List.of("/cordon", "/uncordon")) {
+            writes.put(
+                    "POST /v1/cells/{cell}" + action,
+                    new Write("/v1/cells/control" + action, "", "/v1/cells/other" + action, ""));
+        }
+        writes.put(
+                "DELETE /v1/cells/{cell}",
+                new Write("/v1/cells/made", null, "/v1/cells/other", null));
+        put(
+                writes,
+                "PUT /v1/tiers/{tier}",
+                "/v1/tiers/small",
+                Map.of("slots", 1),
+                Map.of("slots", 2));
+        put(
+                writes,
+                "POST /v1/tenants",
+                "/v1/tenants",
+                Map.of("name", "made"),
+                Map.of("name", "other"));
+        writes.put(
+                "POST /v1/tenants/{tenant}/tokens",
+                new Write("/v1/tenants/made/tokens", "", "/v1/tenants/default/tokens", ""));
+    }
+
     private void tokens(Map<String, Write> writes) {
+        fleet(writes);
         put(
                 writes,
                 "POST /v1/tokens",
@@ -419,6 +454,9 @@ class IdempotencyTest {
         assertThat(new TreeSet<>(writes.keySet())).as("writes that are tried").isEqualTo(routes);
 
         writes.forEach((route, write) -> {
+            if (route.equals("POST /v1/moves")) {
+                server.addCell("far");
+            }
             String method = route.substring(0, route.indexOf(' '));
             var key = Map.of("Idempotency-Key", "key-" + route.replaceAll("\\W", ""));
             var first = server.ask(server.token(), method, write.path(), write.body(), key);
@@ -459,6 +497,10 @@ class IdempotencyTest {
             // the first load of a source runs meanwhile
             json.remove(List.of("behind", "operation", "types", "history"));
         }
+        if (json.has("heartbeatAt")) {
+            // a heartbeat of the cell can arrive meanwhile
+            json.remove(List.of("heartbeatAt", "storedBytes", "freeBytes", "memoryBytes"));
+        }
         if (json.path("operation").isObject()) {
             json.set("operation", json.get("operation").get("id"));
         }
@@ -493,5 +535,52 @@ class IdempotencyTest {
             assertThat(refused.status()).isEqualTo(400);
             assertThat(refused.text("detail")).contains("Idempotency-Key", "1 to 128");
         }
+    }
+
+    private void transfers(Map<String, Write> writes, String graph) {
+        server.towns("idle");
+        for (String action : List.of("/backup", "/hibernate")) {
+            writes.put(
+                    graph + action,
+                    new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
+        }
+        writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backup", ""));
+        put(
+                writes,
+                "POST /v1/restores",
+                "/v1/restores",
+                Map.of("graph", "idle", "name", "restored"),
+                Map.of("graph", "idle", "name", "other"));
+        writes.put(
+                "POST /v1/fleet/rebalance",
+                new Write("/v1/fleet/rebalance", "", "/v1/cells/control/drain", ""));
+        put(
+                writes,
+                "POST /v1/fleet/reconcile",
+                "/v1/fleet/reconcile",
+                Map.of(),
+                Map.of("apply", true));
+        put(
+                writes,
+                "POST /v1/moves",
+                "/v1/moves",
+                Map.of("graph", "idle", "to", "far"),
+                Map.of("graph", "spare", "to", "far"));
+        writes.put(
+                "POST /v1/cells/{cell}/drain",
+                new Write("/v1/cells/far/drain", "", "/v1/cells/control/drain", ""));
+    }
+
+    private void volumes(Map<String, Write> writes) {
+        Provider provider = Provider.of("local:" + folder.resolve("pool"));
+        VolumeId volume = new Ids(server.environment()).volume();
+        provider.create(volume, "local", 1);
+        provider.snapshot(volume, "a", _ -> {});
+        put(
+                writes,
+                "POST /v1/provider/operations",
+                "/v1/provider/operations",
+                Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "a"),
+                Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "b"));
     }
 }

@@ -8,6 +8,7 @@ import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.bolt.BoltEndpoint;
+import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.http.HttpServer;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.Routes;
@@ -31,6 +32,7 @@ import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,6 +92,7 @@ final class LiveServer implements AutoCloseable {
     private final PrometheusMeterRegistry meters =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final long bodyMemory;
+    private final List<LiveServer> cells = new ArrayList<>();
     private Optional<BoltServer> bolt = Optional.empty();
 
     LiveServer(Path folder) throws IOException {
@@ -108,6 +111,10 @@ final class LiveServer implements AutoCloseable {
     /** A node that joins the cluster of another one. */
     static LiveServer joining(Path folder, LiveServer member) throws IOException {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
+        if (!member.node.useCases().accessTokens().areHere()) {
+            Files.writeString(
+                    Files.createDirectories(folder.resolve("data")).resolve("token"), member.token);
+        }
         var options =
                 new ClusterOptions(
                         ClusterOptions.ALONE.address(),
@@ -161,13 +168,40 @@ final class LiveServer implements AutoCloseable {
         }
     }
 
-    /** A node that may reach what these flags allow. Other flags have no effect. */
+    /**
+     * A node that may reach what these flags allow, or with the settings of a cell. Other flags
+     * have no effect.
+     */
     static LiveServer withFlags(Path folder, List<String> flags) throws IOException {
         return new LiveServer(
                 folder,
                 Limits.DEFAULT,
                 Quotas.DEFAULT,
                 new Mode(ClusterOptions.ALONE, false, Optional.empty(), List.of(), flags));
+    }
+
+    /**
+     * Creates a cell, and returns the flags of its first node. The test's requests to it use the
+     * token of this one.
+     */
+    List<String> invited(Path folder, Map<String, String> cell, String... flags)
+            throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("data")).resolve("token"), token);
+        return Stream.concat(
+                        Stream.of("--cell-token", post("/v1/cells", cell).text("token")),
+                        Stream.of(flags))
+                .toList();
+    }
+
+    /** The only node of a cluster, with flags as in {@link #withFlags}. */
+    static LiveServer inCluster(Path folder, boolean usesTls, List<String> flags)
+            throws IOException {
+        var tls = Optional.of(new TlsOptions(Optional.empty(), List.of())).filter(_ -> usesTls);
+        return new LiveServer(
+                folder,
+                Limits.DEFAULT,
+                Quotas.DEFAULT,
+                new Mode(ClusterOptions.ALONE, true, tls, List.of(), flags));
     }
 
     /** A node with embedding models, as in its setting. */
@@ -185,6 +219,7 @@ final class LiveServer implements AutoCloseable {
 
     private LiveServer(Path folder, Limits limits, Quotas quotas, Mode mode) throws IOException {
         data = folder.resolve("data");
+        NodeConfiguration flagged = read(mode.flags());
         var configuration =
                 new NodeConfiguration(
                         data,
@@ -203,7 +238,8 @@ final class LiveServer implements AutoCloseable {
                         quotas,
                         NodeConfiguration.LogOptions.DEFAULT,
                         mode.cluster(),
-                        egress(mode.flags()));
+                        flagged.cell(),
+                        flagged.egress());
         var files = new NodeFiles(data, folder.resolve("home"));
         bodyMemory = limits.bodies().memoryMax();
         restContext =
@@ -217,7 +253,8 @@ final class LiveServer implements AutoCloseable {
                         () -> version,
                         meters,
                         environment.random());
-        routes = new ArrayList<>(restContext.routes());
+        var gateway = new Gateway(restContext, environment);
+        routes = new ArrayList<>(gateway.routes());
         routes.addAll(status.routes());
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         if (mode.founds() && !ClusterSetup.isMember(data)) {
@@ -234,8 +271,9 @@ final class LiveServer implements AutoCloseable {
                                 Stream.concat(
                                                 routes.stream(),
                                                 Stream.of(
+                                                        gateway.link(),
                                                         new McpRoute(
-                                                                        restContext.routes(),
+                                                                        gateway.routes(),
                                                                         restContext::authenticate,
                                                                         "1",
                                                                         environment)
@@ -248,6 +286,7 @@ final class LiveServer implements AutoCloseable {
             node = Node.start(configuration, "127.0.0.1:" + httpServer.port(), environment);
             tls.ifPresent(certificate -> certificate.start(node, meters));
             node.measure(meters, data, environment);
+            gateway.open(node.useCases().fleet(), node.cellClient(), meters);
             restContext.open(node.useCases(), node.id());
             files.token(node.useCases().accessTokens());
             token = Files.readString(files.tokenFile()).strip();
@@ -257,7 +296,7 @@ final class LiveServer implements AutoCloseable {
         }
     }
 
-    private NodeConfiguration.EgressSettings egress(List<String> flags) throws IOException {
+    private NodeConfiguration read(List<String> flags) throws IOException {
         String files = Files.createDirectories(files()).toString();
         var all =
                 new ArrayList<>(
@@ -268,10 +307,12 @@ final class LiveServer implements AutoCloseable {
                                 "127.0.0.1:1",
                                 "--source-locations",
                                 files,
+                                "--archive-location",
+                                Files.createDirectories(data.resolveSibling("archive")).toString(),
                                 "--export-locations",
                                 files));
         all.addAll(flags);
-        return ConfigurationReader.read(all, Map.of()).egress();
+        return ConfigurationReader.read(all, Map.of());
     }
 
     /** A directory that sources and exports may use. */
@@ -480,6 +521,7 @@ final class LiveServer implements AutoCloseable {
 
     @Override
     public void close() {
+        cells.forEach(LiveServer::close);
         closeBolt();
         http.close();
         tls.ifPresent(NodeTls::close);
@@ -498,5 +540,19 @@ final class LiveServer implements AutoCloseable {
                 .orElseThrow()
                 .get("id")
                 .asString();
+    }
+
+    String scrape() {
+        return meters.scrape();
+    }
+
+    /** Starts a further cell of this node's fleet, which closes with it. */
+    void addCell(String name) {
+        Path folder = data.resolveSibling(name);
+        try {
+            cells.add(withFlags(folder, invited(folder, Map.of("name", name))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,33 @@ class MetricsTest {
             var row = Map.of("type", "Town", "data", Map.of("code", "LATER"));
             server.post("/v1/graphs/served/mutate", Map.of("ops", List.of(row)));
             var _ = metrics(server, "hedgerow_graphs{state=\"behind\"} 1.0");
+        }
+    }
+
+    @Test
+    void alertsAndDashboardUseMetricsThatANodeHas(@TempDir Path other) throws IOException {
+        try (var plain = new LiveServer(other.resolve("plain"));
+                var member = LiveServer.withTls(other.resolve("member"))) {
+            // a request is counted after its response
+            while (!plain.scrape().contains("hedgerow_http_requests_seconds")) {
+                plain.get("/v1/graphs");
+            }
+            List<String> names =
+                    (plain.scrape() + member.scrape())
+                            .lines()
+                            .map(line -> line.split("[ {]", 2)[0])
+                            .toList();
+            for (String file : List.of("alerts.yaml", "dashboard.json")) {
+                assertThat(
+                                Pattern.compile("hedgerow_[a-z_]+")
+                                        .matcher(
+                                                Files.readString(
+                                                        Repository.file("dist/monitoring/" + file)))
+                                        .results()
+                                        .map(MatchResult::group))
+                        .isNotEmpty()
+                        .isSubsetOf(names);
+            }
         }
     }
 }

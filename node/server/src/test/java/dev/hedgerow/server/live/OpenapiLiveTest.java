@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.server.http.Route;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -211,6 +212,7 @@ class OpenapiLiveTest {
             node();
             failures();
             removal();
+            transfers();
             return asked;
         }
 
@@ -483,7 +485,41 @@ class OpenapiLiveTest {
                     server.post("/v1/tables/DescribeTable", Map.of("TableName", "none")));
         }
 
+        private void fleet() {
+            recorded("explainPlacement", server.get("/v1/allocations/next?zone=mars"));
+            recorded(
+                    "putTier",
+                    server.ask(
+                            server.token(),
+                            "PUT",
+                            "/v1/tiers/small",
+                            Map.of("graphBytes", 1 << 20)));
+            recorded("listTiers", server.get("/v1/tiers"));
+            recorded(
+                    "createCell",
+                    server.post("/v1/cells", Map.of("name", "east", "tier", "small")));
+            recorded("showProvider", server.get("/v1/provider"));
+            recorded(
+                    "startProviderTask",
+                    server.post(
+                            "/v1/provider/operations",
+                            Requests.BODIES.get("POST /v1/provider/operations")));
+            recorded("listCells", server.get("/v1/cells"));
+            recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
+            recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));
+            recorded("listCellGraphs", server.get("/v1/cells/control/graphs"));
+            recorded("planMoves", server.get("/v1/fleet/plan"));
+            recorded("drainCell", server.post("/v1/cells/control/drain", null));
+            recorded("rebalanceFleet", server.post("/v1/fleet/rebalance", null));
+            recorded("reconcileFleet", server.post("/v1/fleet/reconcile", Map.of()));
+            recorded("removeCell", server.delete("/v1/cells/east"));
+            recorded("createTenant", server.post("/v1/tenants", Map.of("name", "acme")));
+            recorded("createTenantToken", server.post("/v1/tenants/acme/tokens", null));
+            recorded("listTenants", server.get("/v1/tenants"));
+        }
+
         private void node() {
+            fleet();
             String folder = server.data().resolveSibling("copy").toString();
             recorded("backup", server.post("/v1/backup", Map.of("folder", folder)));
             recorded("backup", server.post("/v1/backup", Map.of("folder", "here")));
@@ -508,6 +544,8 @@ class OpenapiLiveTest {
             recorded("joinCluster", server.post("/v1/cluster/join", Requests.JOIN));
             String nobody = "in_00000000000000000000000000";
             recorded("changeLeader", server.post("/v1/cluster/leader", Map.of("node", nobody)));
+            recorded("upgradeCluster", server.post("/v1/cluster/upgrade", ""));
+            recorded("rotateMemberKey", server.post("/v1/cluster/members/" + node + "/rotate", ""));
             recorded("changeRetention", server.post("/v1/cluster/retention", Map.of("days", 9)));
             recorded("removeMember", server.delete("/v1/cluster/members/" + nobody));
             recorded("version", server.get("/v1/version"));
@@ -537,6 +575,29 @@ class OpenapiLiveTest {
             recorded("createGraph", server.post("/v1/graphs", "{\"name\": 1"));
             var bad = Map.of("type", "Town", "data", Map.of("cod", "X"));
             recorded("mutate", server.post("/v1/graphs/tour/mutate", Map.of("ops", List.of(bad))));
+        }
+
+        private void transfers() {
+            String graph = "/v1/graphs/idle";
+            server.towns("idle");
+            server.ended(recorded("backUpGraph", server.post(graph + "/backup", null)).text("id"));
+            server.ended(recorded("backUpCell", server.post("/v1/backups", null)).text("id"));
+            recorded("listBackups", server.get("/v1/backups?graph=idle"));
+            recorded(
+                    "restoreBackup",
+                    server.post("/v1/restores", Map.of("graph", "idle", "name", "restored")));
+            server.ended(
+                    recorded("hibernateGraph", server.post(graph + "/hibernate", null)).text("id"));
+            recorded("wakeGraph", server.post(graph + "/wake", null));
+            try (var control = new LiveServer(server.data().resolveSibling("fleet"))) {
+                control.towns("idle");
+                control.addCell("far");
+                var move = Map.of("graph", "idle", "to", "far");
+                recorded("planMove", control.post("/v1/moves/plan", move));
+                control.ended(recorded("moveGraph", control.post("/v1/moves", move)).text("id"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         private void removal() {

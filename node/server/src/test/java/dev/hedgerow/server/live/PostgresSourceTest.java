@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -437,5 +438,25 @@ class PostgresSourceTest {
         graph.add(upstream(Map.of("tables", List.of("it*"))));
         assertThat(graph.source().toString()).doesNotContain(Postgres.PASSWORD);
         assertThat(FileSearch.filesWith(server.data(), Postgres.PASSWORD)).isEmpty();
+    }
+
+    @Test
+    void sourceFollowsItsGraphToAnotherCell() throws IOException {
+        sql(ITEMS);
+        FedGraph graph = follow("g");
+        List<String> slot = sql("SELECT slot_name" + SLOTS);
+        var flags = new ArrayList<>(server.invited(folder.resolve("far"), Map.of("name", "far")));
+        flags.addAll(List.of("--source-hosts", postgres.host()));
+        try (var _ = LiveServer.withFlags(folder.resolve("far"), flags)) {
+            var started = server.post("/v1/moves", Map.of("graph", "g", "to", "far"));
+            sql("INSERT INTO items VALUES (2, 2)");
+            GraphTour.done(server, started);
+            graph.await("fresh");
+            sql("INSERT INTO items VALUES (3, 3)");
+            graph.awaitRows(ALL, "1|1", "2|2", "3|3");
+            graph.await(
+                    () -> sql("SELECT slot_name" + SLOTS).stream().map(slot::contains).toList(),
+                    List.of(false));
+        }
     }
 }

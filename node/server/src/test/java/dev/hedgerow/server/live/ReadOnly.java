@@ -24,6 +24,8 @@ final class ReadOnly {
                     "/v1/graphs/{graph}/schema/plan",
                     "/v1/schema/plan",
                     "/v1/sources/plan",
+                    "/v1/moves/plan",
+                    "/v1/graphs/{graph}/wake",
                     "/v1/cluster/join",
                     "/v1/session");
 
@@ -42,6 +44,8 @@ final class ReadOnly {
                     "/v1/cluster/tokens",
                     "/v1/cluster/leader",
                     "/v1/cluster/retention",
+                    "/v1/cluster/upgrade",
+                    "/v1/cluster/members/{node}/rotate",
                     "/v1/ranges/move",
                     "/v1/cluster/members/{node}");
 

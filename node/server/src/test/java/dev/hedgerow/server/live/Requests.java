@@ -78,6 +78,8 @@ final class Requests {
         bodies.put("POST /v1/schema/apply", Map.of("graphs", "*", "schema", more));
         bodies.put(graph + "/warm", "");
         automation(bodies);
+        transfers(bodies, graph);
+        fleet(bodies);
         bodies.put(graph + "/compact", "");
         bodies.put(graph + "/export", Map.of("to", "not/absolute"));
         bodies.put(graph + "/erase", Map.of("type", "Town", "key", List.of("none")));
@@ -91,9 +93,11 @@ final class Requests {
         bodies.put("POST /v1/keys", Map.of("name", "made"));
         String node = "in_00000000000000000000000000";
         bodies.put("POST /v1/cluster/tokens", "");
+        bodies.put("POST /v1/cluster/upgrade", "");
+        bodies.put("POST /v1/cluster/members/{node}/rotate", "");
         bodies.put("POST /v1/cluster/leader", Map.of("node", node));
         bodies.put("POST /v1/cluster/retention", Map.of("days", 9));
-        bodies.put("POST /v1/ranges/move", Map.of("graph", "any", "group", 1));
+        bodies.put("POST /v1/ranges/move", Map.of("table", "any", "group", 1));
         bodies.put("POST /v1/cluster/join", JOIN);
         bodies.put("POST /v1/tables/{action}", Map.of("TableName", "made"));
         bodies.put("PUT /v1/imports/{import}/files/{file}", "code\nZ\n");
@@ -124,5 +128,29 @@ final class Requests {
 
     static Map<String, Object> task(String action, String graph) {
         return Map.of("tasks", List.of(Map.of("action", action, "graph", graph)));
+    }
+
+    private static void fleet(Map<String, Object> bodies) {
+        bodies.put(
+                "POST /v1/provider/operations",
+                Map.of("kind", "replace-instance", "target", "in_00000000000000000000000000"));
+        bodies.put("POST /v1/cells", Map.of("name", "made"));
+        bodies.put("POST /v1/cells/{cell}/cordon", "");
+        bodies.put("POST /v1/cells/{cell}/uncordon", "");
+        bodies.put("POST /v1/cells/{cell}/drain", "");
+        bodies.put("POST /v1/fleet/rebalance", "");
+        bodies.put("POST /v1/fleet/reconcile", Map.of());
+        bodies.put("PUT /v1/tiers/{tier}", Map.of());
+        bodies.put("POST /v1/tenants", Map.of("name", "made"));
+        bodies.put("POST /v1/tenants/{tenant}/tokens", "");
+    }
+
+    private static void transfers(Map<String, Object> bodies, String graph) {
+        List.of("/hibernate", "/wake", "/backup").forEach(action -> bodies.put(graph + action, ""));
+        List.of("", "/plan")
+                .forEach(plan ->
+                        bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
+        bodies.put("POST /v1/backups", "");
+        bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
     }
 }

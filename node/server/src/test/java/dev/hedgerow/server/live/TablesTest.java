@@ -229,21 +229,21 @@ class TablesTest {
                                 "hedgerow-placements",
                                 "Key",
                                 Map.of("graphId", Map.of("S", graph))));
-        String instance = placement.json().at("/Item/instanceId/S").asString();
-        assertThat(server.get("/v1/instances").body()).contains(instance);
-        var ofInstance =
+        String cell = placement.json().at("/Item/cell/S").asString();
+        assertThat(cell).isEqualTo("control");
+        var ofCell =
                 server.post(
                         "/v1/tables/Query",
                         Map.of(
                                 "TableName",
                                 "hedgerow-placements",
                                 "IndexName",
-                                "instance-index",
+                                "cell-index",
                                 "KeyConditionExpression",
-                                "instanceId = :i",
+                                "cell = :i",
                                 "ExpressionAttributeValues",
-                                Map.of(":i", Map.of("S", instance))));
-        assertThat(ofInstance.body()).contains(graph);
+                                Map.of(":i", Map.of("S", cell))));
+        assertThat(ofCell.body()).contains(graph);
         for (String table : List.of("hedgerow-instances", "hedgerow-volumes")) {
             var rows = server.post("/v1/tables/Scan", Map.of("TableName", table));
             assertThat(rows.json().get("Count").asInt()).as(rows.body()).isEqualTo(1);

@@ -62,11 +62,11 @@ final class ClusterStartTest {
     }
 
     @Test
-    void changedAddressIsRefused() {
+    void addressOfAnotherMachineIsRefused() {
         var _ = ClusterStart.found(configuration("one"), environment);
-        NodeConfiguration moved = configuration("one", "--cluster-address", "127.0.0.1:9");
+        NodeConfiguration moved = configuration("one", "--cluster-address", "192.0.2.1:9");
 
         assertThatThrownBy(() -> ClusterStart.member(moved, environment))
-                .hasMessageContaining("cannot change it to 127.0.0.1:9");
+                .hasMessageContaining("cannot reach this one at 192.0.2.1:9");
     }
 }

@@ -139,4 +139,26 @@ class ConfigurationTest {
         assertThatThrownBy(() -> read("--csv-hosts", "https://example.com"))
                 .hasMessageContaining("HOST:PORT");
     }
+
+    @Test
+    void settingsOfVolumesAndPeersAreChecked(@TempDir Path open) {
+        Map.of(
+                        List.of(
+                                "--provider",
+                                "local:" + open + "/pool",
+                                "--csv-folders",
+                                open.toString()),
+                        "overlaps the volumes",
+                        List.of("--provider", "local:pool"),
+                        "not a provider",
+                        List.of("--on-volume"),
+                        "needs --provider",
+                        List.of("--peers", "127.0.0.1:7420"),
+                        "expected hg_",
+                        List.of("--peers", "a:7420", "--peer-token", "hg_" + "a".repeat(32)),
+                        "does not name this node")
+                .forEach((flags, problem) ->
+                        assertThatThrownBy(() -> ConfigurationReader.read(flags, Map.of()))
+                                .hasMessageContaining(problem));
+    }
 }

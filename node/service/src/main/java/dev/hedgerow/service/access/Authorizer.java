@@ -9,13 +9,16 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.retention.GraphSizes;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Checks whether a caller can access a graph or a function. Every access to a graph passes through
@@ -31,10 +34,21 @@ public final class Authorizer {
 
     private static final int NAMES_LOOKED_AT = 500;
 
+    private final Store store;
+    private final Function<GraphId, Optional<String>> elsewhere;
     private final Graphs graphs;
     private final GraphSizes sizes;
 
-    public Authorizer(Graphs graphs, GraphSizes sizes) {
+    /**
+     * @param elsewhere the names of graphs in other cells, as far as this one knows them
+     */
+    public Authorizer(
+            Store store,
+            Graphs graphs,
+            GraphSizes sizes,
+            Function<GraphId, Optional<String>> elsewhere) {
+        this.elsewhere = elsewhere;
+        this.store = store;
         this.sizes = sizes;
         this.graphs = graphs;
     }
@@ -75,6 +89,35 @@ public final class Authorizer {
         }
     }
 
+    /** {@link #checkTenant} for what all tenants share: nodes, cells, backups and tables. */
+    public void checkOperator(Principal principal, AccessLevel needed, String what) {
+        checkTenant(principal, needed, what);
+        if (!principal.tenant().equals(AccessTokens.TENANT)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may not %s: that is for the tenant '%s', which operates the fleet"
+                            .formatted(principal.actor(), what, AccessTokens.TENANT),
+                    Map.of("actor", principal.actor(), "needs", "a token of the operator"));
+        }
+    }
+
+    /**
+     * Whether the caller's scope has a graph, by its id or by the last name that it had in this
+     * cell.
+     */
+    public boolean includes(Principal principal, GraphId id) {
+        Principal.Scope scope = principal.scope();
+        try {
+            return scope.includes(
+                    id, scope.patterns().isEmpty() ? "" : graphs.lastEntry(id).name());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /**
      * A graph by name or id.
      *
@@ -82,21 +125,16 @@ public final class Authorizer {
      *     outside the caller's scope
      */
     public Graph graph(Principal principal, AccessLevel needed, String what, String nameOrId) {
+        return graphs.open(entry(principal, needed, what, nameOrId));
+    }
+
+    /** The same without waking a hibernated graph. */
+    public CatalogEntry entry(
+            Principal principal, AccessLevel needed, String what, String nameOrId) {
         check(principal, needed, what);
-        if (!GraphId.matches(nameOrId)) {
-            return graphs.find(principal.tenant(), nameOrId)
-                    .filter(graph -> principal.scope().includes(graph.id()))
-                    .orElseThrow(() -> missing(principal, nameOrId));
+        try (var now = store.snapshot()) {
+            return graph(now, principal, needed, what, nameOrId);
         }
-        var id = new GraphId(nameOrId);
-        if (!principal.scope().includes(id)) {
-            throw missing(principal, nameOrId);
-        }
-        Graph graph = graphs.open(id);
-        if (!graph.entry().tenant().equals(principal.tenant())) {
-            throw missing(principal, nameOrId);
-        }
-        return graph;
     }
 
     /** {@link #graph(Principal, AccessLevel, String, String)} at the reader's timestamp. */
@@ -107,9 +145,21 @@ public final class Authorizer {
                 GraphId.matches(nameOrId)
                         ? new GraphId(nameOrId)
                         : graphs.find(reader, principal.tenant(), nameOrId)
+                                .or(() -> graphs.released(reader, principal.tenant(), nameOrId))
                                 .orElseThrow(() -> missing(principal, nameOrId));
-        CatalogEntry entry = graphs.entry(reader, id);
-        if (!principal.scope().includes(id) || !entry.tenant().equals(principal.tenant())) {
+        CatalogEntry entry;
+        try {
+            entry = graphs.entry(reader, id);
+        } catch (HedgerowException e) {
+            // not even the reason is for other callers
+            throw includes(principal, id)
+                            && (e.failure() != Failure.MOVED
+                                    || graphs.lastEntry(id).tenant().equals(principal.tenant()))
+                    ? e
+                    : missing(principal, nameOrId);
+        }
+        if (!principal.scope().includes(id, entry.name())
+                || !entry.tenant().equals(principal.tenant())) {
             throw missing(principal, nameOrId);
         }
         return entry;
@@ -181,6 +231,7 @@ public final class Authorizer {
     public Graph commit(Principal principal, String what, String nameOrId, String branch) {
         Graph graph = change(principal, what, nameOrId, branch);
         checkStorage(principal);
+        sizes.checkTier(graph.entry());
         return graph;
     }
 
@@ -241,13 +292,13 @@ public final class Authorizer {
 
     /** The name of a graph that the caller can access; empty if it was deleted. */
     public Optional<String> name(GraphId id) {
-        return graphs.find(id).map(CatalogEntry::name);
+        return graphs.find(id).map(CatalogEntry::name).or(() -> elsewhere.apply(id));
     }
 
-    private HedgerowException missing(Principal principal, String nameOrId) {
+    public HedgerowException missing(Principal principal, String nameOrId) {
         List<String> names =
                 graphs.list(principal.tenant(), Optional.empty(), NAMES_LOOKED_AT).stream()
-                        .filter(entry -> principal.scope().includes(entry.id()))
+                        .filter(entry -> principal.scope().includes(entry.id(), entry.name()))
                         .map(CatalogEntry::name)
                         .toList();
         String meant =

@@ -1,7 +1,9 @@
 package dev.hedgerow.service.access;
 
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.store.Store;
@@ -21,8 +23,14 @@ public final class IdempotentExecutor {
 
     private final Store store;
     private final Environment environment;
+    private final Optional<GraphId> graph;
 
     public IdempotentExecutor(Store store, Environment environment) {
+        this(store, environment, Optional.empty());
+    }
+
+    private IdempotentExecutor(Store store, Environment environment, Optional<GraphId> graph) {
+        this.graph = graph;
         this.store = store;
         this.environment = environment;
     }
@@ -55,8 +63,22 @@ public final class IdempotentExecutor {
         };
     }
 
+    /** For actions on one graph. Their keys move with it, and its seal rejects them. */
+    public IdempotentExecutor of(GraphId id) {
+        return new IdempotentExecutor(store, environment, Optional.of(id));
+    }
+
     /** The result of the first request with the key. */
     public Optional<String> previousResult(Principal principal, Optional<String> key, String act) {
+        return stored(principal, key).map(receipt -> readResult(receipt, act));
+    }
+
+    /** The same for whichever action has used the key. */
+    public Optional<String> anyResult(Principal principal, String key) {
+        return stored(principal, Optional.of(key)).map(receipt -> Tuple.decode(receipt).string(1));
+    }
+
+    private Optional<byte[]> stored(Principal principal, Optional<String> key) {
         if (key.isEmpty()) {
             return Optional.empty();
         }
@@ -68,7 +90,7 @@ public final class IdempotentExecutor {
                                 throw new NotYet();
                             });
             return outcome instanceof Store.Outcome.Replayed<String>(byte[] receipt, _)
-                    ? Optional.of(readResult(receipt, act))
+                    ? Optional.of(receipt)
                     : Optional.empty();
         } catch (NotYet e) {
             return Optional.empty();
@@ -90,7 +112,9 @@ public final class IdempotentExecutor {
                 .map(text ->
                         TransactionOptions.DEFAULT.withToken(
                                 new TransactionOptions.Token(
-                                        SERVICE.key("once", principal.tenant()),
+                                        graph.map(id -> Graphs.keys(id).from())
+                                                .orElseGet(() ->
+                                                        SERVICE.key("once", principal.tenant())),
                                         text,
                                         environment.clock().instant())))
                 .orElse(TransactionOptions.DEFAULT);

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 public enum EventType {
     OPERATION_FAILED,
     SOURCE_FAILED,
+    INSTANCE_REPLACED,
     GRAPH_STALE,
     REVIEW_OPENED,
     REVIEW_RETURNED,

@@ -16,6 +16,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Queues events for the webhooks that subscribe to them. Events have ids, names and error codes,
@@ -51,7 +52,7 @@ public final class Events {
     }
 
     public void operationFailed(Transaction tx, Operation operation) {
-        if (operation.kind().equals(Delivery.KIND)) {
+        if (operation.kind().equals(Delivery.KIND) || operation.kind().equals(EventRelay.KIND)) {
             return;
         }
         Optional<CatalogEntry> graph =
@@ -78,7 +79,8 @@ public final class Events {
                         code.code()));
     }
 
-    private void emit(
+    /** The same for an event of a tenant. */
+    public void emit(
             Transaction tx,
             String tenant,
             Optional<CatalogEntry> graph,
@@ -88,20 +90,57 @@ public final class Events {
             if (webhook.events().contains(type)
                     && (webhook.graph().isEmpty()
                             || webhook.graph().equals(graph.map(entry -> entry.id().value())))) {
-                try {
-                    var _ = send(tx, webhook, graph, type.word(), data);
-                } catch (HedgerowException e) {
-                    // a dead receiver must not stop the changes that it wants to hear of
-                    if (e.failure() != Failure.OVERLOADED) {
-                        throw e;
-                    }
-                    LOG.log(
-                            System.Logger.Level.WARNING,
-                            "The queue of the webhook {0} is full; an event {1} is dropped",
-                            webhook.name(),
-                            type.word());
-                }
+                unlessFull(webhook.name(), type, () -> send(tx, webhook, graph, type.word(), data));
             }
+        }
+        if (!parts.cells().link().isControl()) {
+            var request =
+                    new EventRelay.Request(
+                            newId(), tenant, type, payload(graph, type.word(), data));
+            unlessFull(
+                    "the control cell",
+                    type,
+                    () ->
+                            parts.operations()
+                                    .enqueue(
+                                            tx,
+                                            new EventRelay(parts),
+                                            request,
+                                            Origin.of("webhooks", "fleet")));
+        }
+    }
+
+    /** Queues the event of another cell for the webhooks that have no graph. */
+    void relayed(Transaction tx, EventRelay.Request event) {
+        for (Webhook webhook : Webhook.all(tx, event.tenant())) {
+            if (webhook.events().contains(event.type()) && webhook.graph().isEmpty()) {
+                var request =
+                        new Delivery.Request(
+                                webhook.id(), webhook.name(), event.id(), event.payload());
+                Origin once =
+                        Origin.of("webhooks", event.tenant())
+                                .withIdempotencyKey(event.id() + webhook.id());
+                unlessFull(
+                        webhook.name(),
+                        event.type(),
+                        () -> parts.operations().enqueue(tx, new Delivery(parts), request, once));
+            }
+        }
+    }
+
+    /** A dead receiver must not stop the changes that it wants to hear of. */
+    private static void unlessFull(String receiver, EventType type, Supplier<OperationId> enqueue) {
+        try {
+            var _ = enqueue.get();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.OVERLOADED) {
+                throw e;
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The queue of events for {0} is full; an event {1} is dropped",
+                    receiver,
+                    type.word());
         }
     }
 
@@ -112,21 +151,22 @@ public final class Events {
             Optional<CatalogEntry> graph,
             String type,
             Map<String, String> data) {
+        var request =
+                new Delivery.Request(
+                        webhook.id(), webhook.name(), newId(), payload(graph, type, data));
+        return parts.operations()
+                .enqueue(tx, new Delivery(parts), request, Origin.of("webhooks", webhook.tenant()));
+    }
+
+    private String newId() {
+        return "msg_" + new Ids(parts.environment()).body();
+    }
+
+    private Delivery.Payload payload(
+            Optional<CatalogEntry> graph, String type, Map<String, String> data) {
         var fields = new TreeMap<>(data);
         graph.ifPresent(entry ->
                 fields.putAll(Map.of("graph", entry.name(), "graphId", entry.id().value())));
-        var payload =
-                new Delivery.Payload(
-                        type, parts.environment().clock().instant().toString(), fields);
-        return parts.operations()
-                .enqueue(
-                        tx,
-                        new Delivery(parts),
-                        new Delivery.Request(
-                                webhook.id(),
-                                webhook.name(),
-                                "msg_" + new Ids(parts.environment()).body(),
-                                payload),
-                        Origin.of("webhooks", webhook.tenant()));
+        return new Delivery.Payload(type, parts.environment().clock().instant().toString(), fields);
     }
 }

@@ -10,6 +10,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -58,7 +59,34 @@ public record Webhook(
     }
 
     private static Webhook decode(Reader.Entry entry) {
-        return JsonMapper.shared().readValue(entry.value(), Webhook.class);
+        return decode(entry.value());
+    }
+
+    public static Webhook decode(byte[] row) {
+        return JsonMapper.shared().readValue(row, Webhook.class);
+    }
+
+    public byte[] encode() {
+        return JsonMapper.shared().writeValueAsBytes(this);
+    }
+
+    /** With URL and key decrypted or encrypted, on the way to another cell. */
+    public Webhook withSecrets(UnaryOperator<String> cipher) {
+        return new Webhook(
+                id,
+                tenant,
+                name,
+                origin,
+                cipher.apply(sealedUrl),
+                cipher.apply(sealedKey),
+                events,
+                graph,
+                branch);
+    }
+
+    /** The last commit that it has announced. */
+    public Optional<CommitTimestamp> announced(Reader reader) {
+        return reader.get(cursor()).map(row -> row.tuple().stamp(0));
     }
 
     /** Deliveries hold it exclusively, so they arrive in order. */
@@ -82,7 +110,7 @@ public record Webhook(
                 find(tx, tenant, name)
                         .filter(old -> old.graph.equals(graph) && old.branch.equals(branch))
                         .isPresent();
-        tx.put(SPACE.key(ROW, tenant, name), JsonMapper.shared().writeValueAsBytes(this));
+        tx.put(SPACE.key(ROW, tenant, name), encode());
         if (!continues) {
             head.ifPresentOrElse(
                     commit -> tx.put(cursor(), Tuple.of(commit)), () -> tx.delete(cursor()));

@@ -109,6 +109,11 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
 
     @Override
     public void run(Request request, Steps steps) {
+        steps.output(migrateAll(request, steps));
+    }
+
+    /** Migrates the graphs of this cell. */
+    public Report migrateAll(Request request, Steps steps) {
         var pattern = new GraphPattern(request.pattern());
         Schema schema = Schemas.parse("schema", request.schema());
         long total = steps.run("count", Long.class, () -> count(request.tenant(), pattern));
@@ -142,7 +147,16 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
             last = page.last();
             number++;
         } while (last.isPresent());
-        steps.output(report(changed, unchanged, failures));
+        return report(changed, unchanged, failures);
+    }
+
+    public static Report sum(List<Report> reports) {
+        var failures = new FailedGraphs.Groups();
+        reports.forEach(each -> each.failures().forEach(failures::add));
+        return report(
+                reports.stream().mapToLong(Report::changed).sum(),
+                reports.stream().mapToLong(Report::unchanged).sum(),
+                failures);
     }
 
     private static Report report(long changed, long unchanged, FailedGraphs.Groups failures) {

@@ -25,9 +25,9 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
     public enum Extent {
         /** Nothing: the graph can be undeleted. */
         MEMORY,
-        /** Its placement. An erasure removes the rows. */
-        PLACEMENT,
-        /** Its placement, rows and reviews. */
+        /** Its releases. An erasure removes the rows. */
+        RELEASES,
+        /** Its releases, rows and reviews. */
         ROWS
     }
 
@@ -51,13 +51,6 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
                 Target.exclusive("memory", request.graph()));
     }
 
-    /** The files of the graph are on one node. */
-    @Override
-    public boolean canRunHere(Request request) {
-        return request.extent() == Extent.MEMORY
-                || serviceDependencies.fleet().canClear(new GraphId(request.graph()));
-    }
-
     @Override
     public void run(Request request, Steps steps) {
         var graph = new GraphId(request.graph());
@@ -66,12 +59,8 @@ public final class RemoveGraph implements OperationType<RemoveGraph.Request> {
             return;
         }
         steps.run("close", () -> serviceDependencies.queries().drop(graph));
-        steps.run(
-                "files",
-                () -> {
-                    var _ = serviceDependencies.fleet().clear(graph);
-                });
-        if (request.extent() == Extent.PLACEMENT) {
+
+        if (request.extent() == Extent.RELEASES) {
             return;
         }
         steps.run(

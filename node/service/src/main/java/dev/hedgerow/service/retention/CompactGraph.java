@@ -52,7 +52,7 @@ public final class CompactGraph implements OperationType<CompactGraph.Request> {
 
     @Override
     public void run(Request request, Steps steps) {
-        KeyRange keys = Graphs.keys(new GraphId(request.graph()));
+        KeyRange keys = graphs.open(new GraphId(request.graph())).keys();
         Store.Versions versions = store.versions();
         steps.output(
                 steps.run(

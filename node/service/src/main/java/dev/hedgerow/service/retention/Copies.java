@@ -5,6 +5,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.KeyRange;
@@ -44,7 +45,15 @@ public final class Copies {
 
     public Copies(Store store, Graphs graphs) {
         this.store = store;
-        sources.put(BACKUP, Copies::backups);
+        sources.put(
+                BACKUP,
+                (now, graph) ->
+                        backupsSince(now, graph.created())
+                                .map(each ->
+                                        graph.tenant().equals(AccessTokens.TENANT)
+                                                ? each
+                                                : "of the operator"
+                                                        + each.substring(each.lastIndexOf(','))));
         sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
         sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
         sources.put(EXPORT, (now, graph) -> recorded(now, graph, EXPORT));
@@ -90,6 +99,18 @@ public final class Copies {
         record(tx, source, FORK, "%s, created as '%s'".formatted(fork, name));
     }
 
+    /** Records that a directory of the archive location has backups of the graph. */
+    public static void recordSeries(Transaction tx, GraphId graph, String directory) {
+        tx.put(
+                SERVICE.key("copy", graph.value(), DUMP, directory),
+                Tuple.of(
+                        "backups below %s in the archive location, the last".formatted(directory)));
+    }
+
+    public static KeyRange keys(GraphId graph) {
+        return KeyRange.below(SERVICE, Tuple.of("copy", graph.value()));
+    }
+
     public static void recordExport(Transaction tx, GraphId source, String location) {
         record(tx, source, EXPORT, "written to " + location);
     }
@@ -118,10 +139,9 @@ public final class Copies {
                                         row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    private static Stream<String> backups(Reader now, CatalogEntry graph) {
+    public static Stream<String> backupsSince(Reader now, CommitTimestamp created) {
         KeyRange since =
-                KeyRange.below(SERVICE, Tuple.of(BACKUP))
-                        .startingAt(SERVICE.key(BACKUP, graph.created()));
+                KeyRange.below(SERVICE, Tuple.of(BACKUP)).startingAt(SERVICE.key(BACKUP, created));
         return StreamSupport.stream(now.stream(since).spliterator(), false)
                 .map(entry -> entry.key().tuple())
                 .map(key ->

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.moves.Moves;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -61,6 +63,7 @@ public final class Erase implements OperationType<Erase.Request> {
     private final Operations operations;
     private final Queries queries;
     private final Copies copies;
+    private volatile BiFunction<GraphId, Steps, List<String>> elsewhere = (_, _) -> List.of();
 
     public static Erase of(ServiceDependencies parts) {
         return new Erase(parts.store(), parts.graphs(), parts.operations(), parts.queries());
@@ -112,6 +115,11 @@ public final class Erase implements OperationType<Erase.Request> {
         return operations.children(change, Page.Request.first(1)).items().stream()
                 .findFirst()
                 .map(Operation::id);
+    }
+
+    /** Sets how copies outside of this store are erased. The function returns those that remain. */
+    public void alsoIn(BiFunction<GraphId, Steps, List<String>> others) {
+        elsewhere = others;
     }
 
     /** The erasures of one graph. */
@@ -205,7 +213,8 @@ public final class Erase implements OperationType<Erase.Request> {
                         () ->
                                 (long)
                                         operations.erase(
-                                                each -> quotesRows(each, entry), settle(steps))));
+                                                each -> quotesRows(each, entry.tenant(), graph),
+                                                settle(steps))));
         if (!isWhole) {
             CommitTimestamp upTo = settle(steps);
             removed.putAll(
@@ -219,6 +228,9 @@ public final class Erase implements OperationType<Erase.Request> {
         }
         Lines members =
                 step(steps, "files", Lines.class, () -> new Lines(purge(graph, isWhole, steps)));
+        steps.run("copies", Lines.class, () -> new Lines(elsewhere.apply(graph, steps)))
+                .lines()
+                .forEach(note -> remaining.add(new Copy("cell", note)));
         remaining.addAll(copies.of(entry));
         steps.output(
                 new ErasureReport(
@@ -287,14 +299,14 @@ public final class Erase implements OperationType<Erase.Request> {
     }
 
     /** Shows what a step waits for, and stops it when the operation must stop. */
-    static Consumer<String> waiting(Steps steps) {
+    public static Consumer<String> waiting(Steps steps) {
         return reason -> steps.progress().at(0, "done, waiting for " + reason);
     }
 
     /** Errors name the rows that prevent a change. */
-    private static boolean quotesRows(Operation operation, CatalogEntry graph) {
+    public static boolean quotesRows(Operation operation, String tenant, GraphId graph) {
         if (operation.kind().equals(ApplySchemaToGraphs.KIND)) {
-            return operation.origin().tenant().equals(graph.tenant())
+            return operation.origin().tenant().equals(tenant)
                     && Operations.output(operation, ApplySchemaToGraphs.Report.class)
                             .map(report -> report.failed() > 0)
                             .orElse(operation.state().ended());
@@ -306,12 +318,13 @@ public final class Erase implements OperationType<Erase.Request> {
                                         || fault.code() == Failure.ROWS_INVALID)
                         .isPresent()
                 && operation.targets().stream()
-                        .anyMatch(target -> target.id().equals(graph.id().value()));
+                        .anyMatch(target -> target.id().equals(graph.value()));
     }
 
     private List<String> purge(GraphId graph, boolean isWhole, Steps steps) {
         var ranges = new ArrayList<>(ReviewStore.keys(graph));
         ranges.add(Operations.keys());
+        ranges.add(Moves.keys());
         ranges.addAll(SourceStore.erase(store, graph, isWhole, settle(steps)));
         ranges.add(Graphs.keys(graph));
         var members = new ArrayList<String>();

@@ -1,5 +1,7 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.cells.CatalogChanges;
+import dev.hedgerow.cells.Placement;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.DeletedGraphs.DeletedGraph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -14,7 +16,10 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.archive.GraphBackup;
+import dev.hedgerow.service.archive.Hibernation;
 import dev.hedgerow.service.automation.Webhook;
+import dev.hedgerow.service.cell.LocalCatalog;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.Reader;
@@ -76,6 +81,8 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     public void deleteNow(Transaction tx, CatalogEntry graph, String actor) {
         // its replication slot would keep the log of the database for a week
         var _ = SourceStore.remove(tx, graph.id());
+        // conflicts with the end of a wake
+        var _ = Hibernation.outline(tx, graph.id());
         deleted.delete(tx, graph.id());
         new Schedules(parts.operations()).pauseGroup(tx, graph.id().value());
         var _ =
@@ -84,9 +91,10 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     }
 
     /** Deletes an empty graph permanently. */
-    public OperationId discard(Transaction tx, CatalogEntry graph, Principal principal) {
+    public OperationId discard(
+            Transaction tx, CatalogChanges.Change change, CatalogEntry graph, Principal principal) {
         deleteNow(tx, graph, principal.actor());
-        return remove(tx, graph, Origin.of(principal.actor(), principal.tenant()));
+        return remove(tx, change, graph, Origin.of(principal.actor(), principal.tenant()));
     }
 
     public void undelete(Transaction tx, CatalogEntry graph, String name) {
@@ -104,14 +112,16 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     }
 
     /** Ends a deleted graph. Garbage collection removes its versions from the files later. */
-    private OperationId remove(Transaction tx, CatalogEntry graph, Origin origin) {
-        abandon(tx, graph);
+    private OperationId remove(
+            Transaction tx, CatalogChanges.Change change, CatalogEntry graph, Origin origin) {
+        abandon(tx, change, graph);
         return enqueue(tx, graph, RemoveGraph.Extent.ROWS, origin);
     }
 
     /** Ends a deleted graph, and returns the operation that erases it from all files. */
-    public OperationId purge(Transaction tx, CatalogEntry graph, Origin origin) {
-        abandon(tx, graph);
+    public OperationId purge(
+            Transaction tx, CatalogChanges.Change change, CatalogEntry graph, Origin origin) {
+        abandon(tx, change, graph);
         OperationId erasure =
                 parts.operations()
                         .enqueue(
@@ -120,18 +130,24 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
                                 new Erase.Request(
                                         graph.id().value(), graph.name(), "", "the graph"),
                                 origin);
-        // only the node with the volume can free the placement, and it may be lost
-        var _ = enqueue(tx, graph, RemoveGraph.Extent.PLACEMENT, origin);
+
+        var _ = enqueue(tx, graph, RemoveGraph.Extent.RELEASES, origin);
         return erasure;
+    }
+
+    private void abandon(Transaction tx, CatalogChanges.Change change, CatalogEntry graph) {
+        abandon(tx, graph);
+        change.record(tx, LocalCatalog.intent(graph, graph.name(), Placement.State.PURGED));
     }
 
     private void abandon(Transaction tx, CatalogEntry graph) {
         deleted.abandon(tx, graph);
+        tx.deleteRange(GraphBackup.keys(graph.id().value()));
+        Hibernation.abandon(tx, parts.store(), graph.id());
         new Schedules(parts.operations()).removeGroup(tx, graph.id().value());
         Webhook.all(tx, graph.tenant()).stream()
                 .filter(webhook -> webhook.graph().equals(Optional.of(graph.id().value())))
                 .forEach(webhook -> webhook.delete(tx));
-        var _ = parts.fleet().deallocate(tx, graph.id());
     }
 
     private OperationId enqueue(
@@ -147,7 +163,7 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     /** The deleted graphs that the caller can access. */
     public Stream<DeletedGraph> list(Reader reader, Principal principal) {
         return deleted.list(reader, Optional.of(principal.tenant()))
-                .filter(each -> principal.scope().includes(each.entry().id()));
+                .filter(each -> principal.scope().includes(each.entry().id(), each.entry().name()));
     }
 
     /**
@@ -216,12 +232,31 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
             check.run();
             var origin = Origin.of(ORIGIN.actor(), graph.entry().tenant());
             // it can have been undeleted, and deleted again
+            try (var change = parts.cells().catalog().begin()) {
+                var _ =
+                        parts.store()
+                                .transact(tx ->
+                                        deleted.find(tx, graph.entry())
+                                                .filter(graph::equals)
+                                                .map(_ ->
+                                                        remove(tx, change, graph.entry(), origin)));
+            }
+        }
+    }
+
+    /** Deletes a graph of a restored cell that the registry has as deleted or purged already. */
+    public void repeat(Transaction tx, CatalogEntry graph, boolean isPurged) {
+        deleteNow(tx, graph, ORIGIN.actor());
+        if (isPurged) {
+            abandon(tx, graph);
             var _ =
-                    parts.store()
-                            .transact(tx ->
-                                    deleted.find(tx, graph.entry())
-                                            .filter(graph::equals)
-                                            .map(_ -> remove(tx, graph.entry(), origin)));
+                    parts.operations()
+                            .enqueue(
+                                    tx,
+                                    erase,
+                                    new Erase.Request(
+                                            graph.id().value(), graph.name(), "", "the graph"),
+                                    Origin.of(ORIGIN.actor(), graph.tenant()));
         }
     }
 }

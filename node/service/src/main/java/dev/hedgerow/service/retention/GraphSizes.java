@@ -1,5 +1,7 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.Tier;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -36,6 +38,7 @@ public final class GraphSizes {
     private final Graphs graphs;
     private final Clock clock;
     private final long quota;
+    private final CellLink link;
     private final Map<GraphId, Measured<Store.Usage>> usages = new ConcurrentHashMap<>();
     private final Map<String, Measured<Long>> tenants = new ConcurrentHashMap<>();
 
@@ -44,7 +47,8 @@ public final class GraphSizes {
     /**
      * @param quota the bytes that a tenant can have on this node's disk; 0 for no limit
      */
-    private GraphSizes(Store store, Graphs graphs, Clock clock, long quota) {
+    private GraphSizes(Store store, Graphs graphs, Clock clock, CellLink link, long quota) {
+        this.link = link;
         this.store = store;
         this.graphs = graphs;
         this.clock = clock;
@@ -52,7 +56,12 @@ public final class GraphSizes {
     }
 
     public static GraphSizes of(ServiceDependencies parts, long quota) {
-        return new GraphSizes(parts.store(), parts.graphs(), parts.environment().clock(), quota);
+        return new GraphSizes(
+                parts.store(),
+                parts.graphs(),
+                parts.environment().clock(),
+                parts.cells().link(),
+                quota);
     }
 
     /** Reads all versions of the graph. */
@@ -94,6 +103,22 @@ public final class GraphSizes {
                     Failure.LIMIT_EXCEEDED,
                     "The graphs of the tenant %s use %,d MiB with their history, and its limit is %,d MiB (tenant-storage): shorten a retention and compact that graph, or purge a graph"
                             .formatted(tenant, bytes >> 20, quota >> 20));
+        }
+    }
+
+    /** Fails with LIMIT_EXCEEDED if a graph has outgrown the tier of this cell. */
+    public void checkTier(CatalogEntry graph) {
+        Tier tier = link.topology().tier();
+        long bytes = tier.graphBytes() == 0 ? 0 : bytes(graph);
+        if (bytes > tier.graphBytes()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The graph '%s' uses %,d KiB with its history, and its tier '%s' allows %,d KiB: move it to a larger tier, or shorten its retention and compact it"
+                            .formatted(
+                                    graph.name(),
+                                    bytes >> 10,
+                                    tier.name(),
+                                    tier.graphBytes() >> 10));
         }
     }
 

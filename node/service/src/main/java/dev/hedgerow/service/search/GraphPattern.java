@@ -4,9 +4,11 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A pattern for the names of graphs, in which an asterisk stands for any characters. */
 public record GraphPattern(String text) {
@@ -47,33 +49,48 @@ public record GraphPattern(String text) {
     }
 
     /**
-     * At most {@code limit} matching graphs of the tenant after the given name, ordered by name.
-     * Reads only names that begin like the pattern.
+     * At most {@code limit} matching graphs of the tenant in this cell after the given name,
+     * ordered by name.
      */
     public List<CatalogEntry> find(
             Graphs graphs, String tenant, Optional<String> after, int limit) {
+        return scan(graphs, tenant, after, limit).limit(limit).toList();
+    }
+
+    public Stream<CatalogEntry> scan(
+            Graphs graphs, String tenant, Optional<String> after, int expected) {
+        return scan(
+                (last, size) -> graphs.list(tenant, last, size),
+                CatalogEntry::name,
+                after,
+                expected);
+    }
+
+    /**
+     * The matches in a list that is ordered by name. Reads lazily, and only names that begin like
+     * the pattern.
+     *
+     * @param pages returns at most so many elements after a name
+     * @param expected about how many the caller takes
+     */
+    public <T> Stream<T> scan(
+            BiFunction<Optional<String>, Integer, List<T>> pages,
+            Function<T, String> name,
+            Optional<String> after,
+            int expected) {
         String prefix = text.substring(0, (text + "*").indexOf('*'));
-        int size = Math.clamp(limit, PAGE_MIN, PAGE);
-        var found = new ArrayList<CatalogEntry>();
-        Optional<String> last = after.or(() -> before(prefix));
-        while (true) {
-            List<CatalogEntry> page = graphs.list(tenant, last, size);
-            for (CatalogEntry entry : page) {
-                if (!entry.name().startsWith(prefix)) {
-                    return found;
-                }
-                if (matches(entry.name())) {
-                    found.add(entry);
-                }
-                if (found.size() == limit) {
-                    return found;
-                }
-            }
-            if (page.size() < size) {
-                return found;
-            }
-            last = Optional.of(page.getLast().name());
-        }
+        int size = Math.clamp(expected, PAGE_MIN, PAGE);
+        return Stream.iterate(
+                        pages.apply(after.or(() -> before(prefix)), size),
+                        page -> !page.isEmpty(),
+                        page ->
+                                page.size() < size
+                                        ? List.of()
+                                        : pages.apply(
+                                                Optional.of(name.apply(page.getLast())), size))
+                .flatMap(List::stream)
+                .takeWhile(each -> name.apply(each).startsWith(prefix))
+                .filter(each -> matches(name.apply(each)));
     }
 
     /** A text between the names that begin with the prefix and all smaller names. */

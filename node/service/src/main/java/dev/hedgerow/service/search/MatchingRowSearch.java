@@ -1,6 +1,9 @@
 package dev.hedgerow.service.search;
 
 import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowChange;
+import dev.hedgerow.files.RowChange.MatchingRows;
+import dev.hedgerow.files.RowChange.OneRow;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.GraphView;
@@ -10,9 +13,6 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.service.RowChange;
-import dev.hedgerow.service.RowChange.MatchingRows;
-import dev.hedgerow.service.RowChange.OneRow;
 import dev.hedgerow.service.RowSearch;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,5 +1,8 @@
 package dev.hedgerow.service.session;
 
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.Requirements;
+import dev.hedgerow.cells.Router;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
@@ -7,7 +10,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.BranchUseCases;
+import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.CypherUseCases.Database;
+import dev.hedgerow.service.FleetUseCases;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.access.Authorizer;
@@ -22,33 +27,61 @@ public final class Databases {
     /** Drivers and tools connect to it to check a login, and for commands. */
     private static final String SYSTEM = "system";
 
+    private static final CellLink.Method<Address, Boolean> EXISTS =
+            new CellLink.Method<>("database.exists", Address.class, Boolean.class);
+    private static final CellLink.Method<Address, String> CREATE =
+            new CellLink.Method<>("database.create", Address.class, String.class);
+
     private final Authorizer authorizer;
     private final GraphUseCases graphs;
     private final BranchUseCases branches;
 
-    public Databases(Authorizer authorizer, GraphUseCases graphs, BranchUseCases branches) {
+    private final FleetUseCases fleet;
+
+    private record Address(Principal principal, String address) {}
+
+    public Databases(
+            Authorizer authorizer,
+            FleetUseCases fleet,
+            GraphUseCases graphs,
+            BranchUseCases branches) {
+        this.fleet = fleet;
         this.authorizer = authorizer;
         this.graphs = graphs;
         this.branches = branches;
+        fleet.link().serve(EXISTS, request -> existsHere(request.principal(), request.address()));
+        fleet.link().serve(CREATE, request -> createHere(request.principal(), request.address()));
     }
 
-    /** See {@link dev.hedgerow.service.CypherUseCases#database}. */
-    public Database resolve(Principal principal, String user, Optional<String> name) {
+    /** See {@link dev.hedgerow.service.CypherUseCases#locate}. */
+    public CypherUseCases.Location locate(Principal principal, String user, Optional<String> name) {
         boolean isHome =
                 name.map(text ->
                                 text.equals(HOME)
-                                        || (text.equals(SYSTEM)
-                                                && find(principal, SYSTEM).isEmpty()))
+                                        || (text.equals(SYSTEM) && !exists(principal, SYSTEM)))
                         .orElse(true);
         String address = isHome ? home(principal, user) : name.orElseThrow();
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
-        Graph graph =
-                parsed.graph().equals(HOME)
-                                && principal.right().includes(AccessLevel.WRITE)
-                                && principal.scope().isWhole()
-                        ? find(principal, HOME).orElseGet(() -> createHome(principal))
-                        : open(principal, parsed.graph());
-        return new Database(name.orElse(address), graph, parsed.view());
+        Optional<Graph> here = find(principal, parsed.graph());
+        if (here.isPresent()) {
+            return new Database(name.orElse(address), here.get(), parsed.view());
+        }
+        Router.Hop owner = fleet.router().owner(principal.tenant(), parsed.graph());
+        if (owner.graph().isEmpty()
+                && parsed.graph().equals(HOME)
+                && principal.right().includes(AccessLevel.WRITE)
+                && principal.scope().isWhole()) {
+            var _ = create(principal, HOME, true);
+            owner = fleet.router().owner(principal.tenant(), HOME);
+        }
+        return owner.cell() != fleet.link().self()
+                        && owner.graph()
+                                .filter(id -> principal.scope().includes(id, parsed.graph()))
+                                .isPresent()
+                ? new CypherUseCases.Elsewhere(
+                        name.orElse(address), owner.graph().get(), owner.cell())
+                : new Database(
+                        name.orElse(address), open(principal, parsed.graph()), parsed.view());
     }
 
     private String home(Principal principal, String user) {
@@ -57,9 +90,15 @@ public final class Databases {
         }
         return principal
                 .scope()
-                .graphs()
+                .onlyIds()
                 .filter(some -> some.size() == 1)
-                .flatMap(only -> authorizer.name(only.getFirst()))
+                .flatMap(only ->
+                        authorizer
+                                .name(only.getFirst())
+                                .or(() ->
+                                        Optional.of(only.getFirst().value())
+                                                .filter(_ ->
+                                                        fleet.link().topology().isDistributed())))
                 .orElse(HOME);
     }
 
@@ -71,20 +110,23 @@ public final class Databases {
         try {
             return Optional.of(open(principal, graph));
         } catch (HedgerowException e) {
-            if (e.failure() != Failure.GRAPH_NOT_FOUND) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND && e.failure() != Failure.MOVED) {
                 throw e;
             }
             return Optional.empty();
         }
     }
 
-    private Graph createHome(Principal principal) {
-        var _ = create(principal, HOME, true);
-        return open(principal, HOME);
-    }
-
     /** Whether the caller sees the graph and branch of an address. */
     boolean exists(Principal principal, String address) {
+        Router.Hop owner =
+                fleet.router()
+                        .owner(principal.tenant(), ViewAddress.OfGraph.parse(address).graph());
+        return owner.graph().isPresent()
+                && fleet.link().call(owner.cell(), EXISTS, new Address(principal, address));
+    }
+
+    private boolean existsHere(Principal principal, String address) {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
         return find(principal, parsed.graph())
                 .flatMap(graph -> graph.findBranch(branch(parsed)))
@@ -100,19 +142,11 @@ public final class Databases {
     boolean create(Principal principal, String address, boolean mayExist) {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
         try {
-            if (address.contains("@")) {
-                var _ =
-                        branches.create(
-                                principal,
-                                parsed.graph(),
-                                branch(parsed),
-                                ViewAddress.MAIN,
-                                Optional.empty());
-            } else {
-                var _ =
-                        graphs.create(
-                                principal, address, Schemas.OPEN, "open.pg", Optional.empty());
-            }
+            int cell =
+                    address.contains("@")
+                            ? fleet.router().owner(principal.tenant(), parsed.graph()).cell()
+                            : choose(principal, address);
+            var _ = fleet.link().call(cell, CREATE, new Address(principal, address));
             return true;
         } catch (HedgerowException e) {
             if (e.failure() != Failure.ALREADY_EXISTS) {
@@ -123,6 +157,34 @@ public final class Databases {
             }
             return false;
         }
+    }
+
+    private int choose(Principal principal, String name) {
+        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        return fleet.directory().choose(principal.tenant(), name, Requirements.NONE);
+    }
+
+    private String createHere(Principal principal, String address) {
+        ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
+        if (address.contains("@")) {
+            var _ =
+                    branches.create(
+                            principal,
+                            parsed.graph(),
+                            branch(parsed),
+                            ViewAddress.MAIN,
+                            Optional.empty());
+        } else {
+            var _ =
+                    graphs.create(
+                            principal,
+                            address,
+                            Schemas.OPEN,
+                            "open.pg",
+                            Requirements.NONE,
+                            Optional.empty());
+        }
+        return address;
     }
 
     static HedgerowException existing(String address) {

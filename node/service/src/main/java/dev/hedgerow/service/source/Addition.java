@@ -4,7 +4,6 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.SourceUseCases.Mode;
 import dev.hedgerow.service.SourceUseCases.Policy;
@@ -14,7 +13,6 @@ import dev.hedgerow.sources.SourcePlan;
 import dev.hedgerow.sources.SourceSchema;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,9 +61,9 @@ public record Addition(
                 upstream.password().isEmpty()
                         ? ""
                         : context.parts().egress().secrets().seal(upstream.password());
-        String freeSlot =
-                "hedgerow_"
-                        + new Ids(context.parts().environment()).body().toLowerCase(Locale.ROOT);
+        if (proposal.mode() == Mode.FOLLOW) {
+            SourceStore.requireRoom(tx, graph.entry().tenant(), upstream.address());
+        }
         Optional<String> slot =
                 proposal.mode() == Mode.FOLLOW
                         ? Optional.of(
@@ -74,7 +72,7 @@ public record Addition(
                                         graph.entry().tenant(),
                                         upstream.address(),
                                         password,
-                                        freeSlot))
+                                        context.parts().environment()))
                         : Optional.empty();
         return new SourceStore.Settings(
                 upstream.address(),

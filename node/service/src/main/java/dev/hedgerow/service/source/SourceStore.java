@@ -2,9 +2,11 @@ package dev.hedgerow.service.source;
 
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.service.SourceUseCases.Fault;
 import dev.hedgerow.service.SourceUseCases.Period;
 import dev.hedgerow.sources.ChangeLog;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +51,7 @@ public final class SourceStore {
     static final Column<Feed> FEED = new Column<>("feed", Feed.class);
     public static final Column<Heartbeat> HEARTBEAT = new Column<>("heartbeat", Heartbeat.class);
 
-    private static final List<Column<?>> OF_SOURCE =
+    static final List<Column<?>> OF_SOURCE =
             List.of(
                     SETTINGS,
                     DEFINITION,
@@ -193,7 +196,7 @@ public final class SourceStore {
         return SKIPPED.find(reader, graph).map(Places::places).orElse(Set.of());
     }
 
-    private static Key member(String slot, String graph) {
+    static Key member(String slot, String graph) {
         return Column.SPACE.key("member", slot, graph);
     }
 
@@ -212,26 +215,38 @@ public final class SourceStore {
      * being dropped, and never gets another.
      */
     static String feed(
-            Transaction tx, String tenant, String address, String password, String freeSlot) {
-        Map<String, Feed> feeds = FEED.all(tx);
+            Transaction tx,
+            String tenant,
+            String address,
+            String password,
+            Environment environment) {
         String slot =
-                feeds.entrySet().stream()
-                        .filter(each ->
-                                each.getValue().tenant().equals(tenant)
-                                        && each.getValue().address().equals(address))
-                        .map(Map.Entry::getKey)
-                        .filter(each ->
-                                !tx.scan(members(each), 1, Reader.Direction.ASCENDING).isEmpty())
-                        .findFirst()
-                        .orElse(freeSlot);
-        if (!feeds.containsKey(slot) && feeds.size() >= FEEDS_MAX) {
+                slot(tx, tenant, address)
+                        .orElseGet(() ->
+                                "hedgerow_" + new Ids(environment).body().toLowerCase(Locale.ROOT));
+        FEED.put(tx, slot, new Feed(tenant, address, password));
+        return slot;
+    }
+
+    private static Optional<String> slot(Reader reader, String tenant, String address) {
+        return FEED.all(reader).entrySet().stream()
+                .filter(each ->
+                        each.getValue().tenant().equals(tenant)
+                                && each.getValue().address().equals(address))
+                .map(Map.Entry::getKey)
+                .filter(each ->
+                        !reader.scan(members(each), 1, Reader.Direction.ASCENDING).isEmpty())
+                .findFirst();
+    }
+
+    /** Fails if the address would need one feed too many. */
+    static void requireRoom(Reader reader, String tenant, String address) {
+        if (slot(reader, tenant, address).isEmpty() && FEED.all(reader).size() >= FEEDS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "%d addresses are followed already: use one of them, or the mode 'refresh'"
                             .formatted(FEEDS_MAX));
         }
-        FEED.put(tx, slot, new Feed(tenant, address, password));
-        return slot;
     }
 
     /** Creates or replaces a source. */
@@ -271,13 +286,20 @@ public final class SourceStore {
      */
     public static Optional<String> remove(Transaction tx, GraphId graph) {
         Optional<String> branch = GREEN.find(tx, graph.value()).map(Green::branch);
-        SETTINGS.find(tx, graph.value())
-                .ifPresent(settings -> {
-                    settings.slot().ifPresent(slot -> tx.delete(member(slot, graph.value())));
-                    OF_SOURCE.forEach(each -> each.delete(tx, graph.value()));
-                    Graphs.reserve(tx, graph, Map.of());
-                });
+        if (SETTINGS.find(tx, graph.value()).isPresent()) {
+            deleteRows(tx, graph.value());
+            Graphs.reserve(tx, graph, Map.of());
+        }
         return branch;
+    }
+
+    /** Removes a source from this cell. Its types stay reserved. */
+    public static void deleteRows(Transaction tx, String graph) {
+        SETTINGS.find(tx, graph)
+                .ifPresent(settings -> {
+                    settings.slot().ifPresent(slot -> tx.delete(member(slot, graph)));
+                    OF_SOURCE.forEach(each -> each.delete(tx, graph));
+                });
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.hedgerow.raft.transport;
 
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.CertificateAuthority;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -9,9 +10,12 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.security.cert.X509Certificate;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TLS connection to another node. One thread at a time uses it; any thread can close it.
@@ -28,13 +32,23 @@ final class Connection implements AutoCloseable {
 
     private final SocketChannel channel;
     private final SSLSocket socket;
+    private final Map<InstanceId, Long> oldestAccepted;
     private volatile Deadline deadline;
+    private volatile @Nullable Peer peer;
+
+    private record Peer(InstanceId node, long generation) {}
 
     /**
      * @param isClient whether this node has opened the channel
      */
-    Connection(SocketChannel channel, SSLContext tls, boolean isClient, Deadline deadline)
+    Connection(
+            SocketChannel channel,
+            SSLContext tls,
+            boolean isClient,
+            Deadline deadline,
+            Map<InstanceId, Long> oldestAccepted)
             throws IOException {
+        this.oldestAccepted = oldestAccepted;
         this.channel = channel;
         this.deadline = deadline;
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -59,7 +73,20 @@ final class Connection implements AutoCloseable {
             throw new ProtocolException(
                     "%s is not a node with the protocol %s".formatted(subject, PROTOCOL));
         }
+        peer =
+                new Peer(
+                        new InstanceId(name),
+                        CertificateAuthority.generation(
+                                (X509Certificate) socket.getSession().getPeerCertificates()[0]));
+        if (hasReplacedKey()) {
+            throw new ProtocolException("%s has replaced this certificate".formatted(name));
+        }
         return new InstanceId(name);
+    }
+
+    boolean hasReplacedKey() {
+        Peer known = peer;
+        return known != null && known.generation() < oldestAccepted.getOrDefault(known.node(), 0L);
     }
 
     void write(byte[] message) throws IOException {

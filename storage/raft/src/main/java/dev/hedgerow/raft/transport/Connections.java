@@ -1,6 +1,7 @@
 package dev.hedgerow.raft.transport;
 
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.InstanceId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,6 +10,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
@@ -24,7 +26,8 @@ final class Connections implements AutoCloseable {
     /** A new attempt notices a repaired network sooner than the back-off of TCP does. */
     private static final int CONNECT_MILLIS_MAX = 1_000;
 
-    private final SSLContext tls;
+    private volatile SSLContext tls;
+    private final Map<InstanceId, Long> oldestAccepted = new ConcurrentHashMap<>();
     private final Clock clock;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
@@ -71,7 +74,9 @@ final class Connections implements AutoCloseable {
     }
 
     private Connection add(SocketChannel channel, boolean isClient) throws IOException {
-        var connection = new Connection(channel, tls, isClient, clock.deadline(HANDSHAKE_MAX));
+        var connection =
+                new Connection(
+                        channel, tls, isClient, clock.deadline(HANDSHAKE_MAX), oldestAccepted);
         open.add(connection);
         if (isClosed) {
             open.remove(connection);
@@ -82,11 +87,19 @@ final class Connections implements AutoCloseable {
 
     void closeExpired() {
         for (Connection connection : open) {
-            if (connection.deadline().passed(clock)) {
+            if (connection.deadline().passed(clock) || connection.hasReplacedKey()) {
                 connection.close();
             }
         }
         open.removeIf(connection -> !connection.isOpen());
+    }
+
+    void present(SSLContext next) {
+        tls = next;
+    }
+
+    void refuseBefore(InstanceId node, long generation) {
+        oldestAccepted.merge(node, generation, Math::max);
     }
 
     int count() {

@@ -216,4 +216,14 @@ public final class TlsTransport implements PeerTransport, AutoCloseable {
         }
         connections.close();
     }
+
+    /** Uses another certificate for new connections. */
+    public void present(SSLContext tls) {
+        connections.present(tls);
+    }
+
+    /** Refuses the older certificates of a node, and closes their connections. */
+    public void refuseBefore(InstanceId node, long generation) {
+        connections.refuseBefore(node, generation);
+    }
 }

@@ -42,6 +42,12 @@ public final class IdempotencyTokens {
                 : Optional.empty();
     }
 
+    /** The tokens whose home is in the range. */
+    public static KeyRange withHomeIn(KeyRange homes) {
+        return new KeyRange(
+                TOKENS.key((Object) homes.from().bytes()), TOKENS.key((Object) homes.to().bytes()));
+    }
+
     /** The keys of all rows that are no tokens. */
     public static KeyRange otherKeys() {
         return new KeyRange(KeyRange.all(TOKENS).to(), Key.wrap(new byte[] {-1, -1, -1, -1}));

@@ -5,8 +5,10 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Tuple;
 import dev.hedgerow.store.load.LoadClaims;
 import dev.hedgerow.store.log.EntryLog;
+import dev.hedgerow.store.range.SystemKeys;
 import dev.hedgerow.store.replica.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -260,7 +262,21 @@ public final class Sequencer {
     /** The first timestamp of the batch. If there is none, the batch is refused. */
     private Optional<CommitTimestamp> reserve(List<Proposal> batch) {
         try {
-            return Optional.of(log.reserve(batch.size()));
+            CommitTimestamp first = log.reserve(batch.size());
+            for (Proposal proposal : batch) {
+                if (proposal.writes.changes().get(SystemKeys.TIMESTAMP_FLOOR)
+                        instanceof Change.Put(byte[] row)) {
+                    long floor = Tuple.decode(row).stamp(0).value();
+                    while (first.value() <= floor) {
+                        // skips the timestamps up to the floor
+                        var _ =
+                                log.reserve(
+                                        Math.clamp(floor - first.value(), 1, Integer.MAX_VALUE));
+                        first = log.reserve(batch.size());
+                    }
+                }
+            }
+            return Optional.of(first);
         } catch (HedgerowException e) {
             batch.forEach(proposal -> proposal.decide(new Proposal.Verdict.Failed(e)));
             return Optional.empty();

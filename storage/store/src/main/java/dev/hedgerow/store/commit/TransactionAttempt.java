@@ -152,7 +152,7 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
         edit(next.key(), new VersionEdit.Rewrite(next.stamp(), next.value()));
     }
 
-    private void edit(Key key, VersionEdit edit) {
+    public void edit(Key key, VersionEdit edit) {
         if (!(changes.computeIfAbsent(key, _ -> new Change.Edit(new ArrayList<>()))
                 instanceof Change.Edit(List<byte[]> edits))) {
             throw new IllegalStateException("a transaction writes a key and edits its versions");

@@ -57,15 +57,19 @@ final class ReadableHistory {
      *     can have imported versions of any age.
      */
     RetainedVersions from(Key key, Reader newest) {
-        Optional<KeyRange> scope = Scopes.around(newest, key).map(Scope::keys);
+        Optional<Scope> current = Scopes.around(newest, key);
+        Optional<KeyRange> scope = current.map(Scope::keys);
         var ends = new TreeSet<Key>(List.of(KeyRange.ALL.to()));
         scope.map(KeyRange::to)
                 .or(() -> Scopes.after(newest, key).map(next -> next.keys().from()))
                 .ifPresent(ends::add);
         NavigableSet<CommitTimestamp> protectedAt = covering(protections, key, ends);
         NavigableSet<CommitTimestamp> pinnedAt = covering(pins, key, ends);
+        // a scope that is imported again has no horizon meanwhile
         CommitTimestamp horizon =
-                scope.map(keys -> horizons.getOrDefault(keys, CommitTimestamp.ZERO))
+                current.map(now ->
+                                horizons.getOrDefault(now.keys(), CommitTimestamp.ZERO)
+                                        .min(now.horizon()))
                         .orElse(outside);
         return new RetainedVersions(
                 ends.first(), horizon, protectedAt, pinnedAt, scope.isPresent());

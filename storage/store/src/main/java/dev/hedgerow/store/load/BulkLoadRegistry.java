@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class BulkLoadRegistry {
     private final Map<CommitTimestamp, CommitTimestamp> published = new ConcurrentSkipListMap<>();
     private final Set<CommitTimestamp> underWay = ConcurrentHashMap.newKeySet();
+    private final Fences fences = new Fences();
+
+    /** The ranges that are being imported or dropped, which readers must not see either. */
+    public Fences fences() {
+        return fences;
+    }
 
     /** The timestamp from which the rows of a load are visible; null if they are not. */
     @Nullable
@@ -52,6 +58,7 @@ public final class BulkLoadRegistry {
 
     /** Reads all records of the store. */
     public void learn(Reader reader) {
+        fences.learn(reader);
         List<LoadRecord> all = LoadRecord.all(reader);
         apply(all);
         underWay.removeIf(begun -> all.stream().noneMatch(load -> load.begun().equals(begun)));

@@ -18,11 +18,13 @@ import java.util.TreeMap;
  */
 public final class LoadClaims {
     private final Map<CommitTimestamp, List<KeyRange>> claims = new TreeMap<>();
+    private final Fences fences = new Fences();
 
     /**
      * @param abandoned loads that began up to this timestamp have no claim any more
      */
     public LoadClaims(Reader reader, CommitTimestamp abandoned) {
+        fences.learn(reader);
         update(
                 LoadRecord.all(reader).stream()
                         .filter(load -> load.begun().isAfter(abandoned))
@@ -49,6 +51,7 @@ public final class LoadClaims {
      */
     public void check(NavigableMap<Key, byte[]> changes) {
         List<LoadRecord> records = LoadRecord.among(changes);
+        fences.checkWrites(changes, records);
         claims.forEach((begun, ranges) -> {
             boolean own = records.stream().anyMatch(load -> load.begun().equals(begun));
             if (!own) {
@@ -64,6 +67,7 @@ public final class LoadClaims {
      * @return the ranges whose rows become visible
      */
     public List<KeyRange> accept(NavigableMap<Key, byte[]> changes) {
+        fences.accept(changes);
         List<LoadRecord> records = LoadRecord.among(changes);
         if (records.isEmpty()) {
             return List.of();
@@ -76,6 +80,9 @@ public final class LoadClaims {
     }
 
     private static void checkOutside(KeyRange range, NavigableMap<Key, byte[]> changes) {
+        if (Fences.wouldFence(changes, range)) {
+            throw loading(range.from());
+        }
         Key first = changes.ceilingKey(range.from());
         if (first != null && range.contains(first)) {
             throw loading(first);

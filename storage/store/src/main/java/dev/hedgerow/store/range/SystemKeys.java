@@ -21,6 +21,9 @@ public final class SystemKeys {
     /** The upper bound of all timestamps that the oracle has given to other groups. */
     public static final Key TIMESTAMP_BOUND = GROUPS.key("timestamp bound");
 
+    /** A transaction that puts a timestamp here commits after it. */
+    public static final Key TIMESTAMP_FLOOR = GROUPS.key("timestamp floor");
+
     /** One row for each group after the first, with its first configuration. */
     public static final KeyRange ALL_GROUPS = KeyRange.below(GROUPS, Tuple.of(GROUP));
 

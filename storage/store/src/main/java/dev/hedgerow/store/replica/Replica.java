@@ -211,6 +211,9 @@ public final class Replica implements AutoCloseable {
         Optional<Position> added = addGroup(changes, batch);
         store(batch, changes);
         loads.apply(records);
+        List<KeyRange> signalled = loads.fences().apply(changes);
+        signalled.addAll(loaded);
+        Scopes.announce(changes, horizon);
         if (loaded.isEmpty()) {
             rows.onCommit(changes);
         } else {
@@ -219,7 +222,7 @@ public final class Replica implements AutoCloseable {
         watches.onCommit(changes, loaded, stamp);
         publish(group, entry, added);
         visible.run();
-        watches.committed(changes, loaded);
+        watches.committed(changes, signalled);
     }
 
     private void store(Batch batch, List<Versioned> changes) {

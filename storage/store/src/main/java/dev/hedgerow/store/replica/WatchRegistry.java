@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class WatchRegistry {
     private final CopyOnWriteArrayList<RangeWatch> watches = new CopyOnWriteArrayList<>();
     private final CopyOnWriteArrayList<RangeChange> changes = new CopyOnWriteArrayList<>();
+    private final List<ChangedKeys> recorders = new CopyOnWriteArrayList<>();
 
     /** Held while a new watch reads the newest commit. */
     private final ReentrantLock announcing = new ReentrantLock();
@@ -33,6 +34,20 @@ public final class WatchRegistry {
         var watch = new RangeWatch(ranges);
         watches.add(watch);
         return watch;
+    }
+
+    public void add(ChangedKeys recorder) {
+        announcing.lock();
+        try {
+            recorders.add(recorder);
+            recorder.onUnknownCommit(announced);
+        } finally {
+            announcing.unlock();
+        }
+    }
+
+    public void remove(ChangedKeys recorder) {
+        recorders.remove(recorder);
     }
 
     Store.LastModified lastChange(KeyRange range) {
@@ -52,6 +67,7 @@ public final class WatchRegistry {
         announcing.lock();
         try {
             announced = announced.max(commitTimestamp);
+            recorders.forEach(each -> each.onCommit(writes, ranges, commitTimestamp));
             for (RangeChange change : changes) {
                 if (change.isMetBy(writes, ranges)) {
                     change.commitTimestamp = change.commitTimestamp.max(commitTimestamp);
@@ -67,6 +83,7 @@ public final class WatchRegistry {
         announcing.lock();
         try {
             announced = commitTimestamp;
+            recorders.forEach(each -> each.onUnknownCommit(commitTimestamp));
             for (RangeChange change : changes) {
                 change.commitTimestamp = commitTimestamp;
             }

@@ -60,6 +60,7 @@ final class BatchScan implements EntryBatches {
         keepDecided();
         entryBatch.clear();
         if (!begun) {
+            bulkLoadRegistry.fences().checkRead(range);
             begun = true;
             at.seek(StorageFormat.beforeVersions(range.from().bytes()));
         }

@@ -21,6 +21,8 @@ public final class Horizon {
             new AtomicReference<>(CommitTimestamp.ZERO);
     private final AtomicReference<CommitTimestamp> highest =
             new AtomicReference<>(CommitTimestamp.ZERO);
+    private final AtomicReference<CommitTimestamp> written =
+            new AtomicReference<>(CommitTimestamp.ZERO);
     private final PinnedTimestamps pins = new PinnedTimestamps();
     private final Map<RangeAt, Integer> rangePins = new ConcurrentHashMap<>();
 
@@ -38,6 +40,16 @@ public final class Horizon {
     /** Called before garbage collection uses this horizon of a scope. */
     public void scopeMovedTo(CommitTimestamp commitTimestamp) {
         highest.accumulateAndGet(commitTimestamp, CommitTimestamp::max);
+    }
+
+    /** Called before the row of a scope becomes visible. */
+    void scopeWritten(CommitTimestamp horizon) {
+        written.accumulateAndGet(horizon, CommitTimestamp::max);
+    }
+
+    /** Whether a reader of the past must look at the row of its scope. */
+    boolean needsScope(CommitTimestamp at) {
+        return written.get().isAfter(at);
     }
 
     /** Whether all keys are readable at the timestamp. */

@@ -92,6 +92,15 @@ public final class ProtectedTimestamps {
         return false;
     }
 
+    /** The protections with names in the range. */
+    public static Map<Key, CommitTimestamp> withNames(Reader reader, KeyRange names) {
+        var found = new TreeMap<Key, CommitTimestamp>();
+        reader.stream(new KeyRange(named(names.from()), named(names.to())))
+                .forEach(entry ->
+                        found.put(Key.wrap(entry.key().tuple().bytes(1)), entry.tuple().stamp(0)));
+        return found;
+    }
+
     /** All protections. */
     public static List<RangeAt> all(Reader reader) {
         var all = new ArrayList<RangeAt>();

@@ -10,6 +10,8 @@ import dev.hedgerow.store.Store.Scope;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import dev.hedgerow.store.log.EntryLog;
+import dev.hedgerow.store.log.StorageFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,6 +120,20 @@ public final class Scopes {
                 .map(retention -> CommitTimestamp.endOf(time.minus(retention)).min(tx.stamp()))
                 .filter(horizon -> horizon.isAfter(scope.horizon()))
                 .ifPresent(horizon -> put(tx, new Scope(scope.keys(), scope.retention(), horizon)));
+    }
+
+    /**
+     * An imported scope lacks the versions before its horizon, although this store never collected
+     * them.
+     */
+    public static void announce(List<EntryLog.Versioned> writes, Horizon horizon) {
+        for (EntryLog.Versioned write : writes) {
+            if (write.key().subspace() == HISTORY.number()
+                    && ALL.contains(write.key())
+                    && !StorageFormat.isDeleted(write.value())) {
+                horizon.scopeWritten(Tuple.decode(StorageFormat.payload(write.value())).stamp(2));
+            }
+        }
     }
 
     private static Key key(Key from) {

@@ -92,7 +92,10 @@ public final class StoreReaders {
     private VersionedReader checked(RangeAt read, Runnable unpin) {
         CommitTimestamp at = read.at();
         try {
-            if (!horizon.holds(at) && !isReadable(read)) {
+            boolean isRecent =
+                    horizon.holds(at)
+                            && (read.keys().equals(KeyRange.ALL) || !horizon.needsScope(at));
+            if (!isRecent && !isReadable(read)) {
                 throw ProtectedTimestamps.expired(at);
             }
         } catch (RuntimeException | Error e) {

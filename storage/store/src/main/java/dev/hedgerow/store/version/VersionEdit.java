@@ -21,9 +21,13 @@ public sealed interface VersionEdit {
     /** See {@link Transaction#rewrite}. */
     record Rewrite(CommitTimestamp version, Optional<byte[]> value) implements VersionEdit {}
 
-    /** {@code (up to)}, or {@code (version, value or null)}. */
+    /** Adds a version of another store, in its stored form. */
+    record Insert(CommitTimestamp version, byte[] stored) implements VersionEdit {}
+
+    /** {@code (up to)}, {@code (version, value or null)}, or {@code (version, null, stored)}. */
     default byte[] encode() {
         return switch (this) {
+            case Insert(var version, byte[] stored) -> Tuple.of(version, null, stored).encode();
             case Erase(var upTo) -> Tuple.of(upTo).encode();
             case Rewrite(var version, var value) -> Tuple.of(version, value.orElse(null)).encode();
         };
@@ -31,6 +35,9 @@ public sealed interface VersionEdit {
 
     private static VersionEdit decode(byte[] bytes) {
         Tuple edit = Tuple.decode(bytes);
+        if (edit.size() == 3) {
+            return new Insert(edit.stamp(0), edit.bytes(2));
+        }
         return edit.size() == 1
                 ? new Erase(edit.stamp(0))
                 : new Rewrite(
@@ -52,6 +59,8 @@ public sealed interface VersionEdit {
         for (byte[] each :
                 new MessageReader(StorageFormat.payload(write.value())).all(MessageReader::bytes)) {
             switch (decode(each)) {
+                case Insert(var version, byte[] stored) ->
+                        batch.put(StorageFormat.versioned(write.key(), version), stored);
                 case Erase(var upTo) ->
                         erase(StorageFormat.versioned(write.key(), upTo), at, loads, batch);
                 case Rewrite(var version, var value) ->

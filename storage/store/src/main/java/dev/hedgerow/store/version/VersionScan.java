@@ -2,6 +2,7 @@ package dev.hedgerow.store.version;
 
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -60,7 +61,14 @@ public final class VersionScan {
 
     /** See {@link Store.Versions#scan}. */
     public Iterable<Store.Version> scan(KeyRange keys, CommitTimestamp upTo) {
-        return () -> new Pages(keys, upTo);
+        return () -> new Pages(keys, CommitTimestamp.ZERO, upTo);
+    }
+
+    /**
+     * The versions of one key between two timestamps, between which no load of it was published.
+     */
+    public Iterable<Store.Version> between(Key key, CommitTimestamp after, CommitTimestamp upTo) {
+        return () -> new Pages(KeyRange.single(key), after, upTo);
     }
 
     /** Whether the version at the cursor is visible from the timestamp on, or earlier. */
@@ -72,12 +80,14 @@ public final class VersionScan {
     /** Each page has its own cursor, so that a slow caller holds no files. */
     private final class Pages implements Iterator<Store.Version> {
         private final KeyRange keys;
+        private final CommitTimestamp stop;
         private final CommitTimestamp upTo;
         private final Deque<Store.Version> page = new ArrayDeque<>();
         private byte @Nullable [] position;
         private boolean isLast;
 
-        Pages(KeyRange keys, CommitTimestamp upTo) {
+        Pages(KeyRange keys, CommitTimestamp stop, CommitTimestamp upTo) {
+            this.stop = stop;
             this.keys = keys;
             this.upTo = upTo;
         }
@@ -98,6 +108,10 @@ public final class VersionScan {
             return page.removeFirst();
         }
 
+        private boolean continues(Storage.Cursor at) {
+            return isInside(at, keys) && !stop.isAfter(StorageFormat.stamp(at.key()));
+        }
+
         private void read() {
             try (var at = storage.sequentialCursor()) {
                 if (position == null) {
@@ -107,9 +121,7 @@ public final class VersionScan {
                     at.seek(position);
                 }
                 long bytes = 0;
-                for (int i = 0;
-                        i < PAGE_VERSIONS && bytes < PAGE_BYTES && isInside(at, keys);
-                        i++) {
+                for (int i = 0; i < PAGE_VERSIONS && bytes < PAGE_BYTES && continues(at); i++) {
                     if (isCommitted(at, loads, upTo)) {
                         byte[] stored = at.value();
                         bytes += stored.length;
@@ -124,7 +136,7 @@ public final class VersionScan {
                     }
                     at.next();
                 }
-                isLast = !isInside(at, keys);
+                isLast = !continues(at);
                 position = isLast ? null : at.key();
             }
         }

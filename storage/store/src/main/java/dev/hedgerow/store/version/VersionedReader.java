@@ -155,7 +155,9 @@ public final class VersionedReader implements Reader, AutoCloseable {
             throw outside(key);
         }
         require(barrier.await(key));
-        return find(key);
+        Optional<Entry> found = find(key);
+        bulkLoadRegistry.fences().checkRead(key);
+        return found;
     }
 
     private Optional<Entry> find(Key key) {
@@ -225,6 +227,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
                     case DESCENDING -> descend(range, limit, found, tombstoneRun);
                 }
             }
+            bulkLoadRegistry.fences().checkRead(range);
         }
         return found;
     }
@@ -238,7 +241,9 @@ public final class VersionedReader implements Reader, AutoCloseable {
         var found = new ArrayList<Entry>(Math.min(limit, PAGE));
         try (var tombstoneRun =
                 new TombstoneRunDetector(tombstoneRanges, Direction.ASCENDING, commitTimestamp)) {
-            return new Slice(found, ascend(range, limit, SLICE_BYTES, found, tombstoneRun));
+            boolean isLast = ascend(range, limit, SLICE_BYTES, found, tombstoneRun);
+            bulkLoadRegistry.fences().checkRead(range);
+            return new Slice(found, isLast);
         }
     }
 

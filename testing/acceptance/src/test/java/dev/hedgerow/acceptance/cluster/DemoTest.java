@@ -30,4 +30,22 @@ class DemoTest {
                 .contains("killed the leader", "the killed node")
                 .containsPattern("acknowledged after \\d+ ms");
     }
+
+    @Test
+    void demoOfAFleetMovesAGraphAndReplacesAnInstance(@TempDir Path folder) {
+        PackagedCommand.Result demo =
+                new PackagedCommand(PackagedNode.distribution(), folder)
+                        .run(
+                                Map.of(),
+                                "demo",
+                                "--fleet",
+                                "--exit",
+                                "--data",
+                                folder.resolve("demo").toString());
+
+        System.out.println(demo.out());
+        assertThat(demo.code()).as(demo.out() + demo.err()).isZero();
+        assertThat(demo.out())
+                .contains("no request failed", "all 10 graphs have their last commits");
+    }
 }

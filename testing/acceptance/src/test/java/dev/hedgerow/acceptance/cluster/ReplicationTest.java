@@ -78,10 +78,29 @@ class ReplicationTest {
             var _ = client(i).graphs().create("towns" + i, "node Town { code: String @key }");
             write(client((i + 1) % 3).graph("towns" + i), "before");
         }
+        var _ =
+                client(0)
+                        .tables()
+                        .ask(
+                                "CreateTable",
+                                Map.of(
+                                        "TableName",
+                                        "orders",
+                                        "BillingMode",
+                                        "PAY_PER_REQUEST",
+                                        "KeySchema",
+                                        List.of(Map.of("AttributeName", "id", "KeyType", "HASH")),
+                                        "AttributeDefinitions",
+                                        List.of(
+                                                Map.of(
+                                                        "AttributeName",
+                                                        "id",
+                                                        "AttributeType",
+                                                        "S"))));
         PackagedCommand.Result moved =
                 new PackagedCommand(PackagedNode.distribution(), folder)
-                        .run(node(1), "cluster", "move", "--graph", "towns0", "--group", "1");
-        assertThat(moved.out()).as(moved.err()).containsPattern("1 +graph towns0");
+                        .run(node(1), "cluster", "move", "--table", "orders", "--group", "1");
+        assertThat(moved.out()).as(moved.err()).containsPattern("1 +table orders");
         PackagedCommand.Result verified =
                 new PackagedCommand(PackagedNode.distribution(), folder)
                         .run(node(1), "cluster", "verify");
@@ -110,7 +129,7 @@ class ReplicationTest {
                                 .run(node(other), "cluster", "remove", removed)
                                 .code())
                 .isZero();
-        assertReplacementSucceeds(last);
+        assertOneIsRetired(last);
         // its graphs belong to the others now, so each of them can be deleted
         for (int i = 0; i < 3; i++) {
             Operation deleted = client(other).graphs().delete("towns" + i);
@@ -151,15 +170,11 @@ class ReplicationTest {
         assertThat(count(client(2).graph("towns1"))).isEqualTo(2);
     }
 
-    private void assertReplacementSucceeds(int node) {
-        var operations = client(node).operations();
-        Operation newest =
-                operations
-                        .list(Optional.empty(), Optional.empty(), Optional.of(1), Optional.empty())
-                        .operations()
-                        .getFirst();
-        assertThat(newest.kind()).isEqualTo("replace-instance");
-        assertThat(operations.watch(newest.id(), _ -> {}).succeeded()).isTrue();
+    private void assertOneIsRetired(int node) {
+        assertThat(client(node).fleet().instances())
+                .filteredOn(each -> each.state().equals("retired"))
+                .isNotEmpty()
+                .allMatch(each -> each.volumes().isEmpty());
     }
 
     private void assertPageShowsWhatCommandsPrint() throws IOException {

@@ -80,16 +80,16 @@ public final class ClusterBench implements Benchmark {
             puts(load, cluster.nodes(), report);
             idle("after these writes", cluster, report);
             commits(List.of(node), cluster.nodes(), report);
-            withThreeGroups(cluster, load, report);
+            withTwoGroups(cluster, load, report);
         }
     }
 
-    private void withThreeGroups(PackagedCluster cluster, PutLoad load, Report report)
+    private void withTwoGroups(PackagedCluster cluster, PutLoad load, Report report)
             throws IOException, InterruptedException {
         var members = cluster.client(0, PATIENCE).cluster();
         var _ = members.move(Cluster.Move.ofTable(PutLoad.TABLE, Optional.empty(), 1));
-        var _ = members.move(Cluster.Move.ofGraph(GRAPH, 2));
-        report.line("with the table in group 1 and the graph in group 2:");
+
+        report.line("with the table in group 1:");
         puts(load, cluster.nodes(), report);
         HttpLoad _ = commits(cluster.nodes(), CONNECTIONS, IDLE);
         for (int writers : WRITERS) {

@@ -54,11 +54,6 @@ final class DiskInspector {
         return disk.locker(file(volume, "lock"));
     }
 
-    /** The graphs that have a folder on the volume. */
-    List<String> graphs(VolumeId volume) {
-        return disk.names(file(volume, "graphs"));
-    }
-
     private static Path file(VolumeId volume, String name) {
         return Path.of("/", FOLDER, volume.value(), name);
     }

@@ -1,8 +1,6 @@
 package dev.hedgerow.simulation.fleet;
 
-import dev.hedgerow.fleet.InstanceState;
-import dev.hedgerow.fleet.PlacementState;
-import dev.hedgerow.fleet.Tier;
+import dev.hedgerow.cells.Tier;
 import dev.hedgerow.fleet.VolumeState;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
@@ -11,7 +9,7 @@ import dev.hedgerow.store.Store;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Invariants that must hold after each transaction. */
@@ -93,10 +91,7 @@ final class FleetInvariants {
 
     private void checkVolume(
             RegistrySnapshot registrySnapshot, String id, RegistrySnapshot.Volume volume) {
-        int slots = tier(volume.tier()).slots();
-        long taken = registrySnapshot.slotsOf(id);
-        InvariantViolation.unless(
-                taken <= slots, "%d of %d slots of %s are taken", taken, slots, id);
+
         InvariantViolation.unless(
                 volume.isLive() == volume.instance().isPresent(), "volume %s is %s", id, volume);
         volume.instance()
@@ -117,87 +112,54 @@ final class FleetInvariants {
     }
 
     private void checkPlacement(
-            RegistrySnapshot registrySnapshot,
+            RegistrySnapshot registry,
             String id,
             RegistrySnapshot.Placement row,
             CommitTimestamp at) {
-        InvariantViolation.unless(
-                registrySnapshot.volumes().containsKey(row.volume()), "%s is nowhere: %s", id, row);
-        InvariantViolation.unless(
-                row.isTombstone() == row.removed().isPresent()
-                        && (row.state() == PlacementState.DELETED) == row.cleared().isPresent(),
-                "%s is half removed: %s",
-                id,
-                row);
-        row.parent().ifPresent(parent -> checkSubgraph(registrySnapshot, id, row, parent));
-        if (row.state() == PlacementState.RESERVED && row.written().equals(at)) {
-            checkRoom(registrySnapshot, id, row);
+        for (long number : row.cells()) {
+            int slots = tier(Objects.requireNonNull(registry.cells().get(number)).tier()).slots();
+            InvariantViolation.unless(
+                    registry.slotsOf(number) <= slots,
+                    "more than the %d slots of cell %d are taken",
+                    slots,
+                    number);
         }
+        row.parent()
+                .filter(_ -> !row.names().isEmpty())
+                .ifPresent(parent -> checkSubgraph(registry, id, row, parent));
+        if (row.state().equals("RESERVED") && row.written().equals(at)) {
+            var cell = Objects.requireNonNull(registry.cells().get(row.cell()));
+            InvariantViolation.unless(
+                    row.parent().isPresent() || cell.state().equals("READY"),
+                    "%s was placed in %s",
+                    id,
+                    cell);
+        }
+        InvariantViolation.unless(
+                registry.named() <= FleetWorkload.LIMITS.tenant(),
+                "%s was placed above the quota",
+                id);
     }
 
-    private void checkSubgraph(
-            RegistrySnapshot registrySnapshot,
-            String id,
-            RegistrySnapshot.Placement row,
-            String parent) {
-        var above = registrySnapshot.placements().get(parent);
+    private static void checkSubgraph(
+            RegistrySnapshot registry, String id, RegistrySnapshot.Placement row, String parent) {
+        var above = Objects.requireNonNull(registry.placements().get(parent));
+        InvariantViolation.unless(above.isLive(), "subgraph %s outlives its parent %s", id, parent);
         InvariantViolation.unless(
-                above != null && above.volume().equals(row.volume()),
-                "subgraph %s is not with its parent %s, which is %s",
+                above.cells().equals(row.cells()),
+                "subgraph %s was placed apart from its parent, which is %s",
                 id,
-                parent,
                 above);
-        InvariantViolation.unless(
-                row.isTombstone() || (above != null && !above.isTombstone()),
-                "subgraph %s outlives its parent %s",
-                id,
-                parent);
-        String volume = row.volume();
-        var tier =
-                tier(
-                        java.util.Objects.requireNonNull(registrySnapshot.volumes().get(volume))
-                                .tier());
         long siblings =
-                registrySnapshot.placements().values().stream()
-                        .filter(each -> each.parent().equals(Optional.of(parent)))
-                        .filter(each -> !each.isTombstone())
+                registry.placements().values().stream()
+                        .filter(each ->
+                                each.parent().equals(row.parent()) && !each.names().isEmpty())
                         .count();
         InvariantViolation.unless(
-                siblings <= tier.subgraphsMax(), "%s has %d subgraphs", parent, siblings);
-    }
-
-    /** Checks that a new graph was placed on a volume that had space for it at the commit. */
-    private static void checkRoom(
-            RegistrySnapshot registrySnapshot, String id, RegistrySnapshot.Placement row) {
-        var volume = java.util.Objects.requireNonNull(registrySnapshot.volumes().get(row.volume()));
-        if (row.parent().isPresent()) {
-            return;
-        }
-        InvariantViolation.unless(
-                volume.state() == VolumeState.ATTACHED && !volume.expanding(),
-                "%s was placed on %s, which was %s",
-                id,
-                row.volume(),
-                volume);
-        String host = volume.instance().orElseThrow();
-        var instance = java.util.Objects.requireNonNull(registrySnapshot.instances().get(host));
-        InvariantViolation.unless(
-                instance.state() == InstanceState.READY,
-                "%s was placed at %s, which was %s",
-                id,
-                host,
-                instance);
-        long graphs =
-                registrySnapshot.volumesOf(host).stream()
-                        .mapToLong(registrySnapshot::slotsOf)
-                        .sum();
-        InvariantViolation.unless(
-                graphs <= instance.graphs(),
-                "%s was placed at %s, which has %d graphs of %d",
-                id,
-                host,
-                graphs,
-                instance.graphs());
+                siblings <= FleetWorkload.LIMITS.subgraphs(),
+                "%s has %d subgraphs",
+                parent,
+                siblings);
     }
 
     /** Checks every timestamp against the previous one. */
@@ -243,11 +205,12 @@ final class FleetInvariants {
                     InvariantViolation.unless(
                             now != null
                                     && now.owner().equals(row.owner())
-                                    && now.volume().equals(row.volume())
-                                    && now.parent().equals(row.parent())
-                                    && now.state().compareTo(row.state()) >= 0
-                                    && (row.removed().isEmpty()
-                                            || row.removed().equals(now.removed())),
+                                    && now.changed() >= row.changed()
+                                    && now.epoch() >= row.epoch()
+                                    && (now.epoch() > row.epoch()
+                                            || now.cell() == row.cell()
+                                            || row.cells().contains(now.cell()))
+                                    && (!row.state().equals("PURGED") || now.equals(row)),
                             "%s was %s, is %s",
                             id,
                             row,

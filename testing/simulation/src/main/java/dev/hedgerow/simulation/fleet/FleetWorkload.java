@@ -1,8 +1,8 @@
 package dev.hedgerow.simulation.fleet;
 
+import dev.hedgerow.cells.Placements;
+import dev.hedgerow.cells.Tier;
 import dev.hedgerow.fleet.InstanceState;
-import dev.hedgerow.fleet.PlacementState;
-import dev.hedgerow.fleet.Tier;
 import dev.hedgerow.fleet.VolumeState;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Ids;
@@ -24,8 +24,9 @@ import java.util.random.RandomGenerator;
  * and the fleet must become stable.
  */
 final class FleetWorkload implements Workload {
-    static final List<Tier> TIERS =
-            List.of(new Tier("small", 3, 1 << 20, 2), new Tier("large", 5, 1 << 20, 1));
+    static final List<Tier> TIERS = List.of(new Tier("small", 3, 0, 0), new Tier("large", 5, 0, 0));
+
+    static final Placements.Limits LIMITS = new Placements.Limits(14, 9, 2);
 
     /** The maximum number of graphs of an instance. */
     static final int GRAPHS_MAX = 6;
@@ -159,16 +160,13 @@ final class FleetWorkload implements Workload {
         fates--;
     }
 
-    /**
-     * Without faults, every request gets a response, every volume is attached, and every deleted
-     * graph is removed.
-     */
+    /** Without faults, every volume becomes attached. */
     @Override
     public Settlement settle(Store store) {
         work(store);
         var last = hosts.subList(0, INSTANCES);
         last.forEach(instanceMachine -> instanceMachine.start(false));
-        hosts.getLast().clerks().forEach(last.getFirst().clerks()::add);
+
         return new Settlement() {
             private RegistrySnapshot read() {
                 return fleetInvariants.read(store, store.lastCommitted());
@@ -210,9 +208,7 @@ final class FleetWorkload implements Workload {
             InstanceMachine instanceMachine,
             FleetClient.Session session,
             RegistrySnapshot registrySnapshot) {
-        for (FleetClient fleetClient : instanceMachine.clerks()) {
-            session.environment().threads().start("settle", () -> fleetClient.settle(session));
-        }
+
         session.environment()
                 .threads()
                 .start(
@@ -221,22 +217,14 @@ final class FleetWorkload implements Workload {
     }
 
     private boolean isAtRest(RegistrySnapshot registrySnapshot) {
-        return hosts.stream()
-                        .flatMap(instanceMachine -> instanceMachine.clerks().stream())
-                        .allMatch(FleetClient::hasSettled)
-                && registrySnapshot.volumes().size() == VOLUMES
+        return registrySnapshot.volumes().size() == VOLUMES
                 && registrySnapshot.volumes().values().stream()
                         .allMatch(row -> row.state() == VolumeState.ATTACHED && !row.expanding())
                 && registrySnapshot.instances().values().stream()
-                        .allMatch(row -> row.state() == InstanceState.READY)
-                && registrySnapshot.placements().values().stream()
-                        .noneMatch(row -> row.state() == PlacementState.DELETING);
+                        .allMatch(row -> row.state() == InstanceState.READY);
     }
 
-    /**
-     * Checks that deleted graphs have no files, and that every volume is attached as the registry
-     * says.
-     */
+    /** Checks that every volume is attached as the registry says. */
     private void checkDisks(RegistrySnapshot registrySnapshot) {
         for (VolumeId volume : volumes) {
             var row =
@@ -251,17 +239,6 @@ final class FleetWorkload implements Workload {
                     volume,
                     manifest,
                     row);
-            for (String graph : diskInspector.graphs(volume)) {
-                var placement = registrySnapshot.placements().get(graph);
-                InvariantViolation.unless(
-                        placement != null
-                                && placement.volume().equals(volume.value())
-                                && placement.state() != PlacementState.DELETED,
-                        "%s has a folder of %s, which is %s",
-                        volume,
-                        graph,
-                        placement);
-            }
         }
     }
 }

@@ -109,12 +109,8 @@ final class InstanceMachine {
     private void join(
             RemoteStore store, Environment environment, String incarnation, boolean works) {
         var volumes = new LocalVolumes(mount.root().resolve(DiskInspector.FOLDER));
-        var fleet =
-                new Fleet(
-                        store,
-                        environment,
-                        FleetWorkload.TIERS,
-                        sharedParts.provider().apply(volumes));
+        var fleet = new Fleet(store, environment, sharedParts.provider().apply(volumes));
+
         var spec =
                 new InstanceSpec(
                         node.name() + ":1",

@@ -1,19 +1,14 @@
 package dev.hedgerow.simulation.fleet;
 
-import dev.hedgerow.fleet.InstanceState;
 import dev.hedgerow.fleet.InstanceVolumes;
-import dev.hedgerow.fleet.Placement;
-import dev.hedgerow.fleet.VolumeState;
+import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DurableFiles;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.simulation.InvariantViolation;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,74 +79,6 @@ final class ReadChecker {
         return java.util.Objects.requireNonNull(registrySnapshot.volumes().get(id));
     }
 
-    void graphsOn(FleetClient.Session session, VolumeId volume) {
-        var all = new ArrayList<String>();
-        Page<Placement> page = session.fleet().graphsOn(volume, Page.Request.first(100));
-        page.items().forEach(each -> all.add(each.graph().value()));
-        then(session)
-                .ifPresent(registrySnapshot -> {
-                    InvariantViolation.unless(
-                            all.equals(registrySnapshot.graphsOn(volume.value())),
-                            "%s has %s, but the answer was %s",
-                            volume,
-                            registrySnapshot.graphsOn(volume.value()),
-                            all);
-                    compared++;
-                });
-    }
-
-    Optional<Placement> locate(FleetClient.Session session, ClientHistory.GraphRecord graphRecord) {
-        boolean known = graphRecord.acknowledged != null;
-        try {
-            Placement placement = session.fleet().locate(graphRecord.graph);
-            then(session).ifPresent(registrySnapshot -> compare(registrySnapshot, placement));
-            return Optional.of(placement);
-        } catch (HedgerowException e) {
-            InvariantViolation.unless(
-                    e.failure() != Failure.PLACEMENT_NOT_FOUND
-                            || !known
-                            || graphRecord.removalAsked,
-                    "%s is not found: %s",
-                    graphRecord,
-                    e);
-            if (e.failure() == Failure.PLACEMENT_NOT_FOUND) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    private void compare(RegistrySnapshot registrySnapshot, Placement placement) {
-        var row = registrySnapshot.placements().get(placement.graph().value());
-        InvariantViolation.unless(row != null, "%s is nowhere", placement);
-        var truth = java.util.Objects.requireNonNull(row);
-        var volume = volume(registrySnapshot, truth.volume());
-        Optional<String> host =
-                volume.instance()
-                        .filter(_ -> volume.state() == VolumeState.ATTACHED)
-                        .filter(id -> serves(registrySnapshot, id));
-        InvariantViolation.unless(
-                placement.volume().value().equals(truth.volume())
-                        && placement.state() == truth.state()
-                        && placement.route().epoch() == volume.epoch()
-                        && placement
-                                .route()
-                                .host()
-                                .map(each -> each.instance().value())
-                                .equals(host),
-                "%s is %s on %s, but the answer was %s",
-                placement.graph(),
-                truth,
-                volume,
-                placement);
-        compared++;
-    }
-
-    private static boolean serves(RegistrySnapshot registrySnapshot, String id) {
-        var state = java.util.Objects.requireNonNull(registrySnapshot.instances().get(id)).state();
-        return state != InstanceState.LOST && state != InstanceState.RETIRED;
-    }
-
     /**
      * If a process gets another owner for a volume, it must not have attached the volume itself.
      */
@@ -167,27 +94,26 @@ final class ReadChecker {
                 refusal);
     }
 
-    /** Writes into a graph's folder. A process that gets the folder must own the volume. */
-    void write(FleetClient.Session session, Placement placement) {
-        var folder = session.fleet().folder(placement);
+    /** Writes into a volume's folder. A process that gets the folder must own the volume. */
+    void write(FleetClient.Session session, Volume volume) {
+        var folder = session.fleet().folder(volume);
         boolean mine =
-                diskInspector
-                        .holder(placement.volume())
-                        .equals(Optional.of(session.host().mount()));
-        var manifest = diskInspector.manifest(placement.volume());
+                diskInspector.holder(volume.id()).equals(Optional.of(session.host().mount()));
+        var manifest = diskInspector.manifest(volume.id());
         InvariantViolation.unless(
                 mine
                         && manifest.flatMap(DiskInspector.Manifest::instance)
                                 .equals(Optional.of(session.me().id().value()))
-                        && manifest.orElseThrow().epoch() >= placement.route().epoch(),
+                        && manifest.orElseThrow().epoch() >= volume.epoch(),
                 "%s was given %s, but the disk is held by %s and says %s",
                 session.host(),
                 folder,
-                diskInspector.holder(placement.volume()),
+                diskInspector.holder(volume.id()),
                 manifest);
-        DurableFiles.make(folder);
+
         DurableFiles.write(
-                folder.resolve("note"), placement.toString().getBytes(StandardCharsets.UTF_8));
+                folder.resolve("note-" + compared),
+                volume.toString().getBytes(StandardCharsets.UTF_8));
         compared++;
     }
 }

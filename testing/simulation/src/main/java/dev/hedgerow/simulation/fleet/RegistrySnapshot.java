@@ -1,9 +1,9 @@
 package dev.hedgerow.simulation.fleet;
 
 import dev.hedgerow.fleet.InstanceState;
-import dev.hedgerow.fleet.PlacementState;
 import dev.hedgerow.fleet.VolumeState;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Subspace;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -26,10 +27,14 @@ import java.util.TreeSet;
 record RegistrySnapshot(
         Map<String, Instance> instances,
         Map<String, Volume> volumes,
+        Map<Long, Cell> cells,
         Map<String, Placement> placements,
         TreeSet<String> index,
         Map<String, Long> counters) {
     private static final Subspace FLEET = new Subspace(17, "fleet");
+    private static final Subspace CELLS = new Subspace(30, "cells");
+
+    record Cell(String state, String tier) {}
 
     record Instance(InstanceState state, long epoch, String tier, long graphs) {}
 
@@ -46,17 +51,36 @@ record RegistrySnapshot(
         }
     }
 
+    /**
+     * @param claim nonce, state and name
+     */
     record Placement(
-            PlacementState state,
+            String state,
             String tenant,
             String owner,
+            String name,
             Optional<String> parent,
-            String volume,
-            Optional<Long> removed,
-            Optional<Long> cleared,
+            long cell,
+            long epoch,
+            Optional<Long> destination,
+            Optional<Tuple> claim,
+            long changed,
             CommitTimestamp written) {
-        boolean isTombstone() {
-            return state == PlacementState.DELETING || state == PlacementState.DELETED;
+        boolean isLive() {
+            return !state.equals("DELETED") && !state.equals("PURGED");
+        }
+
+        Set<String> names() {
+            var names = new TreeSet<String>(isLive() ? Set.of(name) : Set.of());
+            claim.filter(open -> open.string(1).equals("ACTIVE"))
+                    .ifPresent(open -> names.add(open.string(2)));
+            return names;
+        }
+
+        List<Long> cells() {
+            return state.equals("PURGED")
+                    ? List.of()
+                    : destination.map(to -> List.of(cell, to)).orElse(List.of(cell));
         }
     }
 
@@ -66,24 +90,29 @@ record RegistrySnapshot(
                         new TreeMap<>(),
                         new TreeMap<>(),
                         new TreeMap<>(),
+                        new TreeMap<>(),
                         new TreeSet<>(),
                         new TreeMap<>());
         for (Reader.Entry entry : reader.stream(KeyRange.all(FLEET))) {
             registrySnapshot.add(entry);
         }
+        reader.stream(KeyRange.all(CELLS)).forEach(registrySnapshot::add);
         return registrySnapshot;
     }
 
     private void add(Reader.Entry entry) {
         Tuple key = entry.key().tuple();
-        String id = key.string(key.size() - 1);
+        String id = String.valueOf(key.get(key.size() - 1));
         switch (key.string(0)) {
             case "instance" -> instances.put(id, instance(entry.tuple()));
             case "volume" -> volumes.put(id, volume(entry.tuple()));
             case "placement" -> placements.put(id, placement(entry.tuple(), entry.stamp()));
-            case "beat", "space" -> {}
-            case "volume-graphs", "volume-promised", "instance-graphs" ->
-                    counters.put(key.toString(), Transaction.counter(entry));
+            case "cell" ->
+                    cells.put(
+                            key.number(1),
+                            new Cell(entry.tuple().string(1), entry.tuple().string(3)));
+            case "beat", "space", "report", "tier", "topology", "deleted-graphs" -> {}
+            case "slots", "graphs" -> counters.put(key.toString(), Transaction.counter(entry));
             default -> index.add(key.toString());
         }
     }
@@ -96,7 +125,7 @@ record RegistrySnapshot(
         return row.isNull(index) ? Optional.empty() : Optional.of(row.string(index));
     }
 
-    private static Optional<Long> time(Tuple row, int index) {
+    private static Optional<Long> number(Tuple row, int index) {
         return row.isNull(index) ? Optional.empty() : Optional.of(row.number(index));
     }
 
@@ -117,13 +146,16 @@ record RegistrySnapshot(
 
     private static Placement placement(Tuple row, CommitTimestamp written) {
         return new Placement(
-                state(PlacementState.class, row),
+                row.string(1),
                 row.string(2),
                 row.string(3),
+                row.string(4),
                 text(row, 5),
-                row.string(6),
-                time(row, 8),
-                time(row, 9),
+                row.number(6),
+                row.number(7),
+                number(row, 8),
+                row.isNull(9) ? Optional.empty() : Optional.of(row.tuple(9)),
+                row.number(10),
                 written);
     }
 
@@ -136,12 +168,18 @@ record RegistrySnapshot(
             row.instance().ifPresent(by -> requested.add(key("instance-volume", by, id)));
         });
         placements.forEach((id, row) -> {
-            if (row.state() != PlacementState.DELETED) {
-                requested.add(key("volume-graph", row.volume(), row.parent().isPresent(), id));
+            row.cells().forEach(cell -> requested.add(key("cell-graph", cell, id)));
+            row.destination().ifPresent(_ -> requested.add(key("moving", id)));
+            row.claim().ifPresent(_ -> requested.add(key("claimed", id)));
+            for (String name : row.names()) {
+                InvariantViolation.unless(
+                        requested.add(key("name", row.tenant(), name)),
+                        "the indexes give the name %s to two graphs",
+                        name);
+                row.parent().ifPresent(parent -> requested.add(key("subgraph", parent, id)));
             }
-            if (!row.isTombstone()) {
-                requested.add(key("owner-graph", row.tenant(), row.owner(), id));
-                row.parent().ifPresent(parent -> requested.add(key("parent-graph", parent, id)));
+            if (row.state().equals("DELETED")) {
+                requested.add(key("deleted", row.tenant(), row.name(), id));
             }
         });
         return requested;
@@ -150,14 +188,8 @@ record RegistrySnapshot(
     /** The counters that differ from the rows that they count, with both numbers. */
     List<String> wrongCounters() {
         var wrong = new ArrayList<String>();
-        volumes.keySet().forEach(id -> check(wrong, key("volume-graphs", id), slotsOf(id)));
-        instances
-                .keySet()
-                .forEach(id ->
-                        check(
-                                wrong,
-                                key("instance-graphs", id),
-                                volumesOf(id).stream().mapToLong(this::slotsOf).sum()));
+        cells.keySet().forEach(cell -> check(wrong, key("slots", cell), slotsOf(cell)));
+        check(wrong, key("graphs", "default"), named());
         return wrong;
     }
 
@@ -180,23 +212,14 @@ record RegistrySnapshot(
                 .toList();
     }
 
-    /** The graphs with a slot on a volume. */
-    long slotsOf(String volume) {
+    long slotsOf(long cell) {
         return placements.values().stream()
-                .filter(row -> row.volume().equals(volume))
-                .filter(row -> row.parent().isEmpty() && row.state() != PlacementState.DELETED)
+                .filter(row -> row.parent().isEmpty() && row.cells().contains(cell))
                 .count();
     }
 
-    /** The graphs on a volume, those with a slot first. */
-    List<String> graphsOn(String volume) {
-        return placements.entrySet().stream()
-                .filter(each -> each.getValue().volume().equals(volume))
-                .filter(each -> each.getValue().state() != PlacementState.DELETED)
-                .sorted(
-                        java.util.Comparator.comparing(
-                                each -> each.getValue().parent().isPresent() + each.getKey()))
-                .map(Map.Entry::getKey)
-                .toList();
+    /** The graphs that count for the quota. */
+    long named() {
+        return placements.values().stream().filter(row -> !row.names().isEmpty()).count();
     }
 }

@@ -5,13 +5,14 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.Backup;
+import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Store.Range;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.Transfers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -276,6 +277,11 @@ final class RemoteStore implements Store {
 
     @Override
     public Versions versions() {
+        throw near();
+    }
+
+    @Override
+    public Transfers transfers() {
         throw near();
     }
 

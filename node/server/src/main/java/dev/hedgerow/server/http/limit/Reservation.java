@@ -10,8 +10,11 @@ public final class Reservation implements AutoCloseable {
 
     private record Share(Quota quota, String owner) {}
 
-    /** Counts the call for another owner. */
+    /** Counts the call for another owner, once. */
     public void join(Quota quota, String owner) {
+        if (shares.contains(new Share(quota, owner))) {
+            return;
+        }
         quota.begin(owner, bytes);
         shares.add(new Share(quota, owner));
     }

@@ -43,7 +43,8 @@ public final class GraphViews {
                 summary.head().toString(),
                 summary.counts(),
                 Optional.of(QueryViews.freshness(summary.freshness())),
-                summary.lastOperation().map(OperationViews::withoutSteps));
+                summary.lastOperation().map(OperationViews::withoutSteps),
+                summary.isHibernated());
     }
 
     public static Graph.Storage storage(StorageUseCases.GraphStorage storage) {

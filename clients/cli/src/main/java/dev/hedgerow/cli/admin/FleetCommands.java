@@ -1,0 +1,53 @@
+package dev.hedgerow.cli.admin;
+
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The commands {@code fleet rebalance|reconcile}. */
+@Command(name = "fleet", description = "Even out the cells, and compare them with the registry")
+public final class FleetCommands {
+    static final String DRY_RUN = "Show the plan, and move nothing";
+    private final Session session;
+
+    public FleetCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "rebalance",
+            description = "Move graphs until the cells of each tier have a similar load")
+    int rebalance(@Option(names = "--dry-run", description = DRY_RUN) boolean dryRun) {
+        return dryRun
+                ? plan(session, Optional.empty())
+                : OperationCommands.watch(session, session.node().fleet().rebalance().id());
+    }
+
+    static int plan(Session session, Optional<String> drain) {
+        Cell.Plan plan = session.node().fleet().plan(drain);
+        Table table = Table.of("FROM", "TO", ">GRAPHS");
+        plan.transfers()
+                .forEach(each ->
+                        table.row(
+                                each.source(),
+                                each.destination(),
+                                TextFormat.count(each.graphs())));
+        return session.answer(plan, _ -> session.table(table, "No graph would move."));
+    }
+
+    @Command(
+            name = "reconcile",
+            description = "Compare registry, cells and volumes, and propose repairs")
+    int reconcile(
+            @Option(
+                            names = "--apply",
+                            description = "Make the repairs; they change only the registry")
+                    boolean apply) {
+        return OperationCommands.watch(session, session.node().fleet().reconcile(apply).id());
+    }
+}

@@ -1,0 +1,37 @@
+package dev.hedgerow.cli.admin;
+
+import dev.hedgerow.api.Cell;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Where a new graph may be placed. */
+public final class PlacementOptions {
+    @Option(
+            names = "--tier",
+            paramLabel = "TIER",
+            description = "In a cell of this tier; default: standard")
+    Optional<String> tier = Optional.empty();
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "In a cell with a node in this zone")
+    Optional<String> zone = Optional.empty();
+
+    @Option(names = "--cell", paramLabel = "CELL", description = "In this cell")
+    Optional<String> cell = Optional.empty();
+
+    @Option(
+            names = "--parent",
+            paramLabel = "NAME",
+            description = "As a subgraph, always in the cell of this graph")
+    Optional<String> parent = Optional.empty();
+
+    /** Empty if no option is given. */
+    public Optional<Cell.Requirements> requirements() {
+        return tier.or(() -> zone)
+                .or(() -> cell)
+                .or(() -> parent)
+                .map(_ -> new Cell.Requirements(tier, zone, cell, parent));
+    }
+}

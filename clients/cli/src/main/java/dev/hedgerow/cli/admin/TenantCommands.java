@@ -1,0 +1,51 @@
+package dev.hedgerow.cli.admin;
+
+import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code tenant create|token|list}. */
+@Command(name = "tenant", description = "Create and list separate namespaces of graphs and tokens")
+public final class TenantCommands {
+    private final Session session;
+
+    public TenantCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "create",
+            description = "Create a tenant, and print the token of its administrator")
+    int create(@Parameters(paramLabel = "NAME") String name) {
+        return session.answer(session.node().tokens().createTenant(name), this::print);
+    }
+
+    @Command(name = "token", description = "Print the token of a further administrator of a tenant")
+    int token(@Parameters(paramLabel = "NAME") String name) {
+        return session.answer(session.node().tokens().administratorOf(name), this::print);
+    }
+
+    private void print(Token.Tenant tenant) {
+        session.print(tenant.token().orElse(""));
+        session.terminal()
+                .err()
+                .printf(
+                        "This token administers the tenant %s. It is shown only now: keep it safe.%n",
+                        tenant.name());
+    }
+
+    @Command(name = "list", description = "List the tenants")
+    int list() {
+        List<Token.Tenant> tenants = session.node().tokens().tenants();
+        Table table = Table.of("TENANT", ">GRAPHS");
+        tenants.forEach(tenant -> table.row(tenant.name(), TextFormat.count(tenant.graphs())));
+        return session.answer(
+                new Token.TenantPage(tenants, Optional.empty()),
+                _ -> table.print(session.terminal()));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.hedgerow.cli.admin;
+
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code tier set|list}. */
+@Command(name = "tier", description = "Limit the size and memory of the graphs in a class of cells")
+public final class TierCommands {
+    private final Session session;
+
+    public TierCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "set", description = "Create a tier, or replace all its limits")
+    int set(
+            @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--slots",
+                            paramLabel = "N",
+                            description = "Graphs in one cell; default: 100000")
+                    Optional<Integer> slots,
+            @Option(
+                            names = "--graph-size",
+                            paramLabel = "MIB",
+                            description = "Of one graph with its history; default: unlimited")
+                    Optional<Integer> size,
+            @Option(
+                            names = "--query-memory",
+                            paramLabel = "MIB",
+                            description =
+                                    "Working memory of one token on one node; default: the node's limit")
+                    Optional<Integer> memory) {
+        Cell.Tier tier =
+                session.node()
+                        .fleet()
+                        .putTier(
+                                name,
+                                new Cell.PutTier(
+                                        slots,
+                                        size.map(mib -> (long) mib << 20),
+                                        memory.map(mib -> (long) mib << 20)));
+        return session.answer(tier, _ -> print(List.of(tier)));
+    }
+
+    @Command(name = "list", description = "List the tiers")
+    int list() {
+        return session.answer(
+                new Cell.Tiers(session.node().fleet().tiers()), all -> print(all.tiers()));
+    }
+
+    private void print(List<Cell.Tier> tiers) {
+        Table table = Table.of("TIER", ">SLOTS", ">GRAPH SIZE", ">QUERY MEMORY");
+        tiers.forEach(tier ->
+                table.row(
+                        tier.name(),
+                        TextFormat.count(tier.slots()),
+                        tier.graphBytes().map(TextFormat::bytes).orElse("unlimited"),
+                        tier.queryBytes().map(TextFormat::bytes).orElse("the node's")));
+        table.print(session.terminal());
+    }
+}

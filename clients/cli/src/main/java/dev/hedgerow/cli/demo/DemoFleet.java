@@ -1,0 +1,173 @@
+package dev.hedgerow.cli.demo;
+
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Volume;
+import dev.hedgerow.cli.admin.CellCommands;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.NodeProcess;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Three cells on this machine. One is on a volume of the local provider, with a spare instance. */
+final class DemoFleet implements DemoNodes {
+    private static final String ON_VOLUME = "west";
+    private static final int CUSTOMERS = 9;
+    private static final Duration LOAD = Duration.ofSeconds(1);
+    private static final Duration START_MAX = Duration.ofMinutes(2);
+    private final DemoOutput out;
+    private final Path launcher;
+    private final Path folder;
+    private final Environment environment;
+    private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
+    private final NodeProcess control;
+
+    DemoFleet(DemoOutput out, Path launcher, Path folder, int port, Environment environment) {
+        this.out = out;
+        this.launcher = launcher;
+        this.folder = folder;
+        this.environment = environment;
+        this.control = node("control", port);
+    }
+
+    private NodeProcess node(String name, int port, String... flags) {
+        var node = new NodeProcess(launcher, folder.resolve(name), port, environment);
+        node.set("HEDGEROW_PROVIDER", "local:" + folder.resolve("provider").toAbsolutePath());
+        node.addFlags(List.of(flags));
+        nodes.put(name, node);
+        return node;
+    }
+
+    private NodeProcess cell(HedgerowClient client, String name, String... flags) {
+        NodeProcess node = node(name, 0, flags);
+        node.set(
+                "HEDGEROW_CELL_TOKEN",
+                client.fleet().createCell(name, Optional.empty()).token().orElseThrow());
+        var _ = node.begin();
+        return node;
+    }
+
+    @Override
+    public HedgerowClient start() {
+        long begun = out.now();
+        HedgerowClient client = control.startReady(PATIENCE);
+        List<NodeProcess> cells =
+                List.of(cell(client, "east"), cell(client, ON_VOLUME, "--on-volume"));
+        var _ = node("spare", 0, "--on-volume").begin();
+        await(client, client.machines().createVolume(instance(client, "new"), 1));
+        cells.forEach(NodeProcess::awaitStart);
+        out.line(
+                "Three cells form a fleet after %s; all requests go to %s"
+                        .formatted(out.since(begun), control.url()));
+        out.step(
+                "Create a graph for each of %d customers".formatted(CUSTOMERS),
+                () -> {
+                    IntStream.rangeClosed(1, CUSTOMERS)
+                            .forEach(number -> client.graphs().create("cust/" + number));
+                    out.table(CellCommands.table(client.fleet().cells()));
+                });
+        return client;
+    }
+
+    /** Waits for an instance of the provider in a state. */
+    private String instance(HedgerowClient client, String state) {
+        Clock clock = environment.clock();
+        for (Deadline end = clock.deadline(START_MAX);
+                !end.passed(clock);
+                clock.sleep(Duration.ofMillis(100))) {
+            Optional<Volume.Machine> found =
+                    client.machines().show().instances().stream()
+                            .filter(each -> each.state().equals(state))
+                            .findFirst();
+            if (found.isPresent()) {
+                return found.get().id();
+            }
+        }
+        throw HedgerowException.of(
+                Failure.UNAVAILABLE,
+                "No instance is %s; see the logs in %s".formatted(state, folder));
+    }
+
+    private static void await(HedgerowClient client, Operation started) {
+        Operation ended = client.operations().watch(started.id(), _ -> {});
+        if (!ended.succeeded()) {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    ended.kind()
+                            + ": "
+                            + ended.failure()
+                                    .map(Operation.OperationError::detail)
+                                    .orElse(ended.state()));
+        }
+    }
+
+    @Override
+    public void playHalfway(String graph) {
+        out.step("Move it to another cell while a client writes", () -> move(graph));
+    }
+
+    private void move(String name) {
+        HedgerowClient client = control.client(PATIENCE);
+        String from = client.fleet().placement(name).cell();
+        String to = from.equals(ON_VOLUME) ? "east" : ON_VOLUME;
+        // this client repeats nothing, so any failed request ends the demo
+        var writer = new DemoWriter(out, control.client(Duration.ZERO).graph(name), environment);
+        Duration pause =
+                writer.around(LOAD, () -> await(client, client.graphs().move(name, to)), LOAD);
+        out.line(
+                "moved from %s to %s with its history; no request failed, and the slowest took %d ms"
+                        .formatted(from, to, pause.toMillis()));
+        writer.verify();
+    }
+
+    @Override
+    public void playLast(String graph) {
+        out.step(
+                "Kill the node of %s with -9, and give its volume to a spare".formatted(ON_VOLUME),
+                this::replace);
+    }
+
+    private void replace() {
+        HedgerowClient client = control.client(PATIENCE);
+        List<String> before = heads(client);
+        String old = instance(client, "attached");
+        String spare = instance(client, "spare");
+        Objects.requireNonNull(nodes.remove(ON_VOLUME)).kill();
+        long begun = out.now();
+        await(client, client.machines().replace(old, Optional.of(spare)));
+        if (!heads(client).equals(before)) {
+            throw HedgerowException.of(Failure.CORRUPT, "The graphs differ after the replacement");
+        }
+        out.line(
+                "replaced in %s; all %d graphs have their last commits"
+                        .formatted(out.since(begun), before.size()));
+        out.table(CellCommands.table(client.fleet().cells()));
+    }
+
+    private static List<String> heads(HedgerowClient client) {
+        return client.graphs().all().stream()
+                .map(graph -> graph.name() + "@" + graph.commit())
+                .toList();
+    }
+
+    @Override
+    public void printSummary() {
+        DemoNodes.printSummary(out, folder, "cell list", List.copyOf(nodes.values()));
+    }
+
+    @Override
+    public void stop() {
+        nodes.values().forEach(NodeProcess::terminate);
+        nodes.values().forEach(NodeProcess::close);
+    }
+}

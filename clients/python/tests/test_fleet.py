@@ -1,0 +1,61 @@
+"""Cells, tiers and tenants."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from conftest import Node
+
+import hedgerow
+
+
+def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
+    for name in ("control", "east"):
+        (tmp_path / name).mkdir()
+    nodes = [Node(tmp_path / "control")]
+    try:
+        with hedgerow.connect(data=nodes[0].data) as db:
+            fleet = db.fleet
+            assert fleet.set_tier("small", slots=5) in fleet.tiers()
+            token = str(fleet.create_cell("east").token)
+            nodes.append(Node(tmp_path / "east", "--cell-token", token, "--zone", "eu"))
+            assert fleet.explain("shop", zone="eu").chosen == "east"
+            shop = db.create_graph("shop", "node Item { id: I64 @key }", zone="eu")
+            assert fleet.graphs_in("east") == [fleet.placement("shop")]
+            assert db.import_frames("shop", {"items": [{"id": 1}]}).review
+
+            assert fleet.cordon("control").state == "cordoned"
+            with pytest.raises(hedgerow.HedgerowError, match="cannot be drained"):
+                fleet.plan(drain="east")
+            fleet.uncordon("control")
+            assert [each.graphs for each in fleet.plan(drain="east")] == [1]
+            fleet.drain("east").wait()
+            fleet.rebalance().wait()
+            fleet.reconcile().wait()
+            assert fleet.remove_cell("east").state == "removed"
+            assert [each.graphs for each in fleet.cells()] == [1]
+            assert shop.info().name == "shop"
+
+            assert fleet.create_tenant("acme").token != fleet.tenant_token("acme")
+            assert [each.name for each in fleet.tenants()] == ["acme", "default"]
+    finally:
+        for each in nodes:
+            each.kill()
+
+
+def test_requests_for_volumes_are_understood_and_need_a_provider(db: hedgerow.Client) -> None:
+    fleet = db.fleet
+    instance, volume = "in_" + "0" * 26, "vo_" + "0" * 26
+    assert fleet.provider().name == "none"
+    requests: list[Callable[[], object]] = [
+        lambda: fleet.replace_instance(instance, spare=instance),
+        lambda: fleet.create_volume(instance, 1),
+        lambda: fleet.grow_volume(volume, 2),
+        lambda: fleet.snapshot_volume(volume, "a"),
+        lambda: fleet.delete_snapshot(volume, "a"),
+    ]
+    for request in requests:
+        with pytest.raises(hedgerow.HedgerowError, match="no provider"):
+            request()

@@ -1,0 +1,70 @@
+package dev.hedgerow.cells;
+
+import dev.hedgerow.store.Reader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Chooses the least loaded of a few eligible cells (Mitzenmacher, "The Power of Two Choices in
+ * Randomized Load Balancing", TPDS 2001). So the cost grows neither with the graphs nor, while most
+ * cells are eligible, with the cells.
+ */
+final class Allocator {
+    private static final int CHOICES = 16;
+    private static final int SHOWN_MAX = 100;
+    private final CellRegistry cells;
+
+    Allocator(CellRegistry cells) {
+        this.cells = cells;
+    }
+
+    /**
+     * @param name decides where the sample begins, so that an explanation predicts the placement
+     */
+    Explanation explain(Reader reader, String name, Requirements wanted) {
+        wanted.tier().ifPresent(tier -> cells.tier(reader, tier));
+        if (wanted.cell().isPresent()) {
+            return only(reader, cells.require(reader, wanted.cell().get()), wanted);
+        }
+        var inTier =
+                new Requirements(
+                        Optional.of(wanted.tier().orElse(Tier.STANDARD.name())),
+                        wanted.zone(),
+                        Optional.empty(),
+                        Optional.empty());
+        int count = CellRegistry.count(reader);
+        int first =
+                Math.floorMod(
+                        UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).hashCode(),
+                        count);
+        var eligible = new ArrayList<Explanation.Candidate>();
+        var refused = new ArrayList<Explanation.Candidate>();
+        for (int i = 0; i < count && eligible.size() < CHOICES; i++) {
+            Cell cell = cells.require(reader, (first + i) % count);
+            if (cell.state() != Cell.State.REMOVED) {
+                Explanation.Candidate candidate = judge(reader, cell, inTier);
+                (candidate.refusal().isEmpty() ? eligible : refused).add(candidate);
+            }
+        }
+        eligible.sort(Comparator.comparingDouble(Explanation.Candidate::load));
+        eligible.addAll(refused);
+        return new Explanation(eligible.stream().limit(SHOWN_MAX).toList());
+    }
+
+    Explanation only(Reader reader, Cell cell, Requirements wanted) {
+        return new Explanation(List.of(judge(reader, cell, wanted)));
+    }
+
+    /** A subgraph has no choice, so only its own requirements can refuse it. */
+    private Explanation.Candidate judge(Reader reader, Cell cell, Requirements wanted) {
+        CellStatus status = cells.status(reader, cell);
+        return Explanation.Candidate.of(
+                status,
+                wanted.unmetBy(status)
+                        .or(() -> status.refusal(0).filter(_ -> wanted.parent().isEmpty())));
+    }
+}

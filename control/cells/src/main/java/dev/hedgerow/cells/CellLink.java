@@ -1,0 +1,278 @@
+package dev.hedgerow.cells;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Remote procedure calls between cells, and the topology that they follow. A call can be lost,
+ * repeated or delayed, so handlers are idempotent. Their failures reach the caller. A call to the
+ * own cell runs on the calling thread. Thread-safe.
+ */
+public final class CellLink {
+    /** The largest request. */
+    public static final int BYTES_MAX = 8 << 20;
+
+    /** The only method that needs no ticket. */
+    public static final String JOIN = "cell.join";
+
+    /** In the context of a failure: the cell of which no member has taken the request. */
+    public static final String UNREACHABLE = "unreachable";
+
+    /**
+     * The heartbeat, which is also taken from a cell that a restore has made the registry forget.
+     */
+    static final String REPORT = "cell.report";
+
+    static final Duration SHORT = Duration.ofSeconds(10);
+    static final Method<Known, Update> TOPOLOGY =
+            new Method<>("cell.topology", Known.class, Update.class);
+    private static final String REMOVED = "removed";
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final System.Logger LOG = System.getLogger(CellLink.class.getName());
+    private final int self;
+    private final String key;
+    private final CellNetwork network;
+    private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
+    private volatile Topology topology;
+    private volatile boolean isRemoved;
+
+    /** A short call whose request and answer travel as JSON. */
+    public record Method<Q, A>(String name, Class<Q> request, Class<A> answer) {}
+
+    record Known(int cell, long version) {}
+
+    record Update(Optional<Topology> topology) {}
+
+    CellLink(int self, String key, Topology topology, CellNetwork network) {
+        this.self = self;
+        this.key = key;
+        this.topology = topology;
+        this.network = network;
+    }
+
+    /** The number of this node's cell. */
+    public int self() {
+        return self;
+    }
+
+    public boolean isControl() {
+        return self == Cell.CONTROL;
+    }
+
+    /** As of the last contact with the control cell. */
+    public Topology topology() {
+        return topology;
+    }
+
+    void adopt(Topology next) {
+        topology = next;
+    }
+
+    /** Asks the control cell for the topology, and returns the last one if it does not answer. */
+    public Topology refresh() {
+        Topology known = topology;
+        try {
+            call(Cell.CONTROL, TOPOLOGY, new Known(self, known.version()))
+                    .topology()
+                    .filter(next ->
+                            topology.version() == known.version()
+                                    || next.version() > topology.version())
+                    .ifPresent(this::adopt);
+        } catch (HedgerowException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The topology was not refreshed", e);
+        }
+        return topology;
+    }
+
+    /**
+     * @throws HedgerowException UNAVAILABLE if the cell is unknown, removed, or has no node yet
+     */
+    public Topology.Peer peer(int cell) {
+        Predicate<Topology.Peer> hasNodes = peer -> !peer.members().isEmpty();
+        return topology.peer(cell)
+                .filter(hasNodes)
+                .or(() ->
+                        cell == Cell.CONTROL && !isControl()
+                                ? Optional.empty()
+                                : refresh().peer(cell).filter(hasNodes))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.UNAVAILABLE,
+                                "This node knows no address of cell %d; see 'hedgerow cell list'"
+                                        .formatted(cell),
+                                Map.of(UNREACHABLE, cell)));
+    }
+
+    public void serve(String method, UnaryOperator<byte[]> handler) {
+        handlers.put(method, handler);
+    }
+
+    public <Q, A> void serve(Method<Q, A> method, Function<Q, A> handler) {
+        serve(
+                method.name(),
+                request ->
+                        Rows.JSON.writeValueAsBytes(
+                                handler.apply(Rows.JSON.readValue(request, method.request()))));
+    }
+
+    /**
+     * @throws HedgerowException UNAVAILABLE if no member answers within ten seconds; the failure of
+     *     the handler
+     */
+    public <Q, A> A call(int cell, Method<Q, A> method, Q request) {
+        return Rows.JSON.readValue(
+                call(cell, method.name(), Rows.JSON.writeValueAsBytes(request), SHORT),
+                method.answer());
+    }
+
+    /** A call that may take a minute. */
+    public byte[] call(int cell, String method, byte[] request) {
+        return call(cell, method, request, LONG);
+    }
+
+    public byte[] call(int cell, String method, byte[] request, Duration timeout) {
+        return cell == self
+                ? handle(method, request)
+                : open(
+                        onAnyMember(
+                                cell,
+                                (peer, member) ->
+                                        network.send(peer, member, method, request, timeout)));
+    }
+
+    /** Calls one node, for state in its memory. */
+    public byte[] call(
+            Topology.Peer peer,
+            Cell.Member member,
+            String method,
+            byte[] request,
+            Duration timeout) {
+        return open(network.send(peer, member, method, request, timeout));
+    }
+
+    /**
+     * Tries the members of a cell until an attempt does not fail with UNAVAILABLE, and then those
+     * of a newer topology.
+     */
+    public <T> T onAnyMember(int cell, BiFunction<Topology.Peer, Cell.Member, T> attempt) {
+        var failures = new LinkedHashMap<String, String>();
+        Topology.Peer peer = peer(cell);
+        Optional<T> answer = tryEach(peer, attempt, failures);
+        if (answer.isEmpty() && cell != Cell.CONTROL) {
+            answer = refresh().peer(cell).flatMap(newer -> tryEach(newer, attempt, failures));
+        }
+        return answer.orElseThrow(() ->
+                HedgerowException.of(
+                        Failure.UNAVAILABLE,
+                        "The cell %s does not answer (%s). Try again, or see 'hedgerow cell list'"
+                                .formatted(peer.name(), String.join("; ", failures.values())),
+                        Map.of(UNREACHABLE, cell)));
+    }
+
+    private <T> Optional<T> tryEach(
+            Topology.Peer peer,
+            BiFunction<Topology.Peer, Cell.Member, T> attempt,
+            Map<String, String> failures) {
+        for (Cell.Member member : network.preferred(peer)) {
+            try {
+                if (!failures.containsKey(member.url())) {
+                    return Optional.of(attempt.apply(peer, member));
+                }
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.UNAVAILABLE || e.context().containsKey(UNREACHABLE)) {
+                    throw e;
+                }
+                failures.put(member.url(), String.valueOf(e.getMessage()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Answers a request of {@link CellNetwork#send}; fails like {@link #authenticate}.
+     *
+     * @param request is read only for a valid ticket
+     */
+    public byte[] receive(String ticket, String method, Supplier<byte[]> request) {
+        Optional<Integer> unlisted =
+                Tickets.sender(key, ticket)
+                        .filter(sender -> refreshIfUnknown(sender).peer(sender).isEmpty());
+        Topology known = topology;
+        if (unlisted.filter(sender -> sender < known.cells() && known.peer(sender).isEmpty())
+                .isPresent()) {
+            // as an answer, because a mere refusal can also come from a stranger at this address
+            return Envelope.seal(() -> {
+                throw removal(unlisted.get());
+            });
+        }
+        if (!method.equals(JOIN) && !(method.equals(REPORT) && unlisted.isPresent())) {
+            authenticate(ticket);
+        }
+        return Envelope.seal(() -> handle(method, request.get()));
+    }
+
+    /**
+     * @throws HedgerowException UNAUTHENTICATED for a forged ticket, or that of a removed cell
+     */
+    public void authenticate(String ticket) {
+        if (Tickets.sender(key, ticket)
+                .flatMap(sender -> refreshIfUnknown(sender).peer(sender))
+                .isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.UNAUTHENTICATED,
+                    "The calling cell was removed, or belongs to another fleet: stop its nodes");
+        }
+    }
+
+    private Topology refreshIfUnknown(int cell) {
+        return topology.peer(cell).isPresent() ? topology : refresh();
+    }
+
+    private byte[] handle(String method, byte[] request) {
+        UnaryOperator<byte[]> handler = handlers.get(method);
+        if (handler == null) {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    "A node of cell %d does not serve %s".formatted(self, method));
+        }
+        return handler.apply(request);
+    }
+
+    private byte[] open(byte[] answer) {
+        try {
+            return Envelope.open(answer);
+        } catch (HedgerowException e) {
+            if (Objects.equals(e.context().get(REMOVED), self)) {
+                isRemoved = true;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Present once another cell has said that this one is removed. Its graphs can have successors,
+     * so it must serve nothing.
+     */
+    public Optional<HedgerowException> removal() {
+        return isRemoved ? Optional.of(removal(self)) : Optional.empty();
+    }
+
+    private static HedgerowException removal(int cell) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                "Cell %d was removed from its fleet: stop its nodes, and ask another one"
+                        .formatted(cell),
+                Map.of(REMOVED, cell));
+    }
+}

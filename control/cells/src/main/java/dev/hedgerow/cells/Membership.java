@@ -1,0 +1,297 @@
+package dev.hedgerow.cells;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The place of a node's store in a fleet: its number, its join, and its heartbeats. A new store is
+ * the control cell of a fleet of its own.
+ */
+public final class Membership {
+    /** The interval of {@link #beat}. */
+    public static final Duration BEAT = Duration.ofSeconds(5);
+
+    public static final Duration INVITATION_VALID = Duration.ofHours(1);
+    private static final Key SELF = Rows.SPACE.key("self");
+    private static final Key PEERS = Rows.SPACE.key("peers");
+    private static final CellLink.Method<Join, Welcome> JOIN =
+            new CellLink.Method<>(CellLink.JOIN, Join.class, Welcome.class);
+    private static final CellLink.Method<Heartbeat, Integer> REPORT =
+            new CellLink.Method<>(CellLink.REPORT, Heartbeat.class, Integer.class);
+    private static final String ANNOUNCE = "cell.announce";
+    private final Store store;
+    private final Environment environment;
+    private final CellRegistry cells;
+    private final String key;
+    private final CellLink link;
+
+    private record Join(int cell, String secret, String instance) {}
+
+    private record Welcome(String key, Topology topology) {}
+
+    private record Heartbeat(int cell, String name, Tier tier, Cell.Report report) {}
+
+    /** Needs no other cell. */
+    public Membership(Store store, CellNetwork network, Environment environment) {
+        this.store = store;
+        this.environment = environment.withTime(store::time);
+        this.cells = new CellRegistry(this.environment.clock());
+        Tuple self =
+                store.transact(
+                        tx -> tx.get(SELF).map(Reader.Entry::tuple).orElseGet(() -> found(tx)));
+        int number = Math.toIntExact(self.number(0));
+        this.key = self.string(1);
+        Topology known =
+                store.transact(tx ->
+                        number == Cell.CONTROL
+                                ? topology(tx.snapshot(), number)
+                                : Rows.json(tx, PEERS, Topology.class).orElseThrow());
+        this.link = new CellLink(number, key, known, network);
+        if (link.isControl()) {
+            link.serve(JOIN, join -> store.transact(tx -> admit(tx, join)));
+            link.serve(
+                    REPORT,
+                    beat ->
+                            store.transact(tx -> {
+                                cells.recall(tx, beat.cell(), beat.name(), beat.tier());
+                                cells.report(tx, beat.cell(), beat.report());
+                                return beat.cell();
+                            }));
+            link.serve(CellLink.TOPOLOGY, this::update);
+        } else {
+            link.serve(
+                    ANNOUNCE,
+                    request -> {
+                        link.adopt(Rows.JSON.readValue(request, Topology.class));
+                        return new byte[0];
+                    });
+        }
+    }
+
+    private Tuple found(Transaction tx) {
+        Tuple self = Tuple.of(Cell.CONTROL, Tickets.secret(environment));
+        tx.put(SELF, self);
+        cells.put(tx, Tier.STANDARD);
+        var _ = cells.create(tx, "control", Tier.STANDARD.name());
+        return self;
+    }
+
+    public CellLink link() {
+        return link;
+    }
+
+    /** Has rows only in the control cell. */
+    public CellRegistry cells() {
+        return cells;
+    }
+
+    private CellLink.Update update(CellLink.Known known) {
+        try (var now = store.snapshot()) {
+            return new CellLink.Update(
+                    CellRegistry.version(now) == known.version()
+                            ? Optional.empty()
+                            : Optional.of(topology(now, known.cell())));
+        }
+    }
+
+    private Topology topology(Reader reader, int receiver) {
+        List<Topology.Peer> peers =
+                cells.statuses(reader).stream()
+                        .map(each ->
+                                peer(
+                                        each,
+                                        Tickets.ticket(
+                                                Tickets.key(key, each.cell().number()), receiver)))
+                        .toList();
+        return new Topology(
+                CellRegistry.version(reader),
+                CellRegistry.count(reader),
+                cells.tier(reader, cells.require(reader, receiver).tier()),
+                peers);
+    }
+
+    private static Topology.Peer peer(CellStatus status, String ticket) {
+        return new Topology.Peer(
+                status.cell().number(),
+                status.cell().name(),
+                status.report().members(),
+                status.report().authority(),
+                ticket);
+    }
+
+    /**
+     * Returns the token for the first node of a cell that waits for one. It replaces earlier
+     * tokens.
+     */
+    public String invite(Transaction tx, Cell cell) {
+        if (cells.status(tx.snapshot(), cells.require(tx, Cell.CONTROL)).report().members().stream()
+                .anyMatch(member -> isWildcard(member.url()))) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The control cell listens on all addresses, so other cells would not know where to reach it: restart its nodes with --advertise HOST");
+        }
+        String secret = Tickets.secret(environment);
+        tx.put(
+                Rows.SPACE.key("invitation", cell.number()),
+                Tuple.of(
+                        Tickets.sign(key, "join " + secret),
+                        store.time().plus(INVITATION_VALID).toEpochMilli(),
+                        null));
+        return new Invitation(
+                        cell.number(),
+                        secret,
+                        peer(cells.status(tx.snapshot(), cells.require(tx, Cell.CONTROL)), "none"))
+                .text();
+    }
+
+    private Welcome admit(Transaction tx, Join join) {
+        Key at = Rows.SPACE.key("invitation", join.cell());
+        Tuple row =
+                tx.get(at)
+                        .map(Reader.Entry::tuple)
+                        .filter(stored ->
+                                admits(stored, join)
+                                        && cells.require(tx, join.cell()).state()
+                                                == Cell.State.JOINING)
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.UNAUTHENTICATED,
+                                        "The token of the cell is used, replaced or older than an hour. 'hedgerow cell create' prints a new one; further nodes of a cell join with 'hedgerow cluster token'"));
+        tx.put(at, Tuple.of(row.string(0), row.number(1), join.instance()));
+        return new Welcome(Tickets.key(key, join.cell()), topology(tx.snapshot(), join.cell()));
+    }
+
+    private boolean admits(Tuple invitation, Join join) {
+        return invitation.string(0).equals(Tickets.sign(key, "join " + join.secret()))
+                && invitation.number(1) > store.time().toEpochMilli()
+                && (invitation.isNull(2) || invitation.string(2).equals(join.instance()));
+    }
+
+    /** Whether a node has got the key of the cell. No second store may get it. */
+    static boolean isTaken(Reader reader, Cell cell) {
+        return cell.state() != Cell.State.JOINING
+                || reader.get(Rows.SPACE.key("invitation", cell.number()))
+                        .filter(entry -> !entry.tuple().isNull(2))
+                        .isPresent();
+    }
+
+    /**
+     * Makes a new store a cell of another fleet, before its first {@link Membership}. Can be
+     * repeated with the same token.
+     *
+     * @throws HedgerowException WRONG_STATE if the store is another cell; UNAUTHENTICATED;
+     *     UNAVAILABLE
+     */
+    public static void join(Store store, CellNetwork network, String token, InstanceId instance) {
+        Invitation invitation = Invitation.parse(token);
+        String receipt = Tickets.sign(invitation.secret(), "joined");
+        Optional<Tuple> self = store.transact(tx -> tx.get(SELF).map(Reader.Entry::tuple));
+        if (self.isPresent()) {
+            if (self.get().number(0) == Cell.CONTROL || !self.get().string(2).equals(receipt)) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "This node has run before, alone or as another cell. A new cell needs a new directory: choose one with --data");
+            }
+            return;
+        }
+        var link =
+                new CellLink(
+                        invitation.cell(),
+                        "",
+                        new Topology(
+                                0,
+                                invitation.cell() + 1,
+                                Tier.STANDARD,
+                                List.of(invitation.control())),
+                        network);
+        Welcome welcome =
+                link.call(
+                        Cell.CONTROL,
+                        JOIN,
+                        new Join(invitation.cell(), invitation.secret(), instance.value()));
+        store.transact(tx -> {
+            tx.put(SELF, Tuple.of(invitation.cell(), welcome.key(), receipt));
+            tx.put(PEERS, Rows.JSON.writeValueAsBytes(welcome.topology()));
+            return instance;
+        });
+    }
+
+    /**
+     * Refreshes the topology, after sending the cell's heartbeat.
+     *
+     * @param report empty unless this node speaks for its cell
+     */
+    public void beat(Optional<Cell.Report> report) {
+        report.ifPresent(own ->
+                link.call(
+                        Cell.CONTROL,
+                        REPORT,
+                        new Heartbeat(
+                                link.self(),
+                                link.topology().peer(link.self()).orElseThrow().name(),
+                                link.topology().tier(),
+                                own)));
+        Topology now = link.refresh();
+        if (!link.isControl() && report.isPresent()) {
+            store.transact(tx -> {
+                if (!Rows.json(tx, PEERS, Topology.class).equals(Optional.of(now))) {
+                    tx.put(PEERS, Rows.JSON.writeValueAsBytes(now));
+                }
+                return now;
+            });
+        }
+    }
+
+    /**
+     * Sends cells the topology: after a change that should not wait for a heartbeat, or because
+     * they may have lost the address of the control cell. A member that does not answer asks with
+     * its next heartbeat.
+     */
+    public void announce(Predicate<CellStatus> receivers) {
+        Topology known = link.refresh();
+        try (var now = store.snapshot()) {
+            var nodes =
+                    cells.statuses(now).stream()
+                            .filter(receivers)
+                            .flatMap(each -> known.peer(each.cell().number()).stream())
+                            .filter(peer -> peer.number() != Cell.CONTROL)
+                            .flatMap(peer ->
+                                    peer.members().stream().map(member -> Map.entry(peer, member)))
+                            .toList();
+            var _ =
+                    FanOut.ask(
+                            environment.threads(),
+                            nodes,
+                            node -> announce(node.getKey(), node.getValue()));
+        }
+    }
+
+    private byte[] announce(Topology.Peer peer, Cell.Member member) {
+        Topology topology = store.transact(tx -> topology(tx.snapshot(), peer.number()));
+        return link.call(
+                peer, member, ANNOUNCE, Rows.JSON.writeValueAsBytes(topology), CellLink.SHORT);
+    }
+
+    /** Whether a URL or {@code HOST:PORT} names no machine. */
+    public static boolean isWildcard(String address) {
+        return address.matches("(\\w+://)?[\\[\\]0.:]+:\\d+");
+    }
+
+    /** Whether a store has joined a fleet as a further cell. */
+    public static boolean hasJoined(Store store) {
+        return store.transact(tx ->
+                tx.get(SELF).filter(row -> row.tuple().number(0) != Cell.CONTROL).isPresent());
+    }
+}

@@ -1,0 +1,194 @@
+package dev.hedgerow.cells;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows of placements: {@code (state, tenant, actor, name, parent, cell, epoch, destination, (nonce,
+ * state, name), changed)}, with null for what is absent. Indexes and counters are functions of the
+ * rows.
+ */
+final class PlacementRows {
+    private PlacementRows() {}
+
+    static Key key(GraphId graph) {
+        return Rows.SPACE.key("placement", graph.value());
+    }
+
+    static Key name(String tenant, String name) {
+        return Rows.SPACE.key("name", tenant, name);
+    }
+
+    static Key slots(int cell) {
+        return Rows.SPACE.key("slots", cell);
+    }
+
+    static Optional<Placement> find(Reader reader, GraphId graph) {
+        return reader.get(key(graph)).map(PlacementRows::decode);
+    }
+
+    static Stream<Placement> indexed(Reader reader, KeyRange index) {
+        return Rows.stream(reader, index).map(entry -> of(reader, entry));
+    }
+
+    static Placement of(Reader reader, Reader.Entry index) {
+        return find(reader, new GraphId(index.tuple().string(0)))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.CORRUPT,
+                                "The registry's index key %s has no row; restore it from a backup"
+                                        .formatted(index.key())));
+    }
+
+    static Placement put(Transaction tx, Placement row) {
+        Optional<Placement> before = find(tx, row.graph());
+        difference(
+                before.map(PlacementRows::indexes).orElse(List.of()),
+                indexes(row),
+                tx::delete,
+                key -> tx.put(key, Tuple.of(row.graph().value())));
+        difference(
+                before.map(PlacementRows::counters).orElse(List.of()),
+                counters(row),
+                key -> tx.add(key, -1),
+                key -> tx.add(key, 1));
+        tx.put(key(row.graph()), encode(row));
+        return row;
+    }
+
+    private static void difference(
+            List<Key> before, List<Key> after, Consumer<Key> removed, Consumer<Key> added) {
+        before.stream().filter(key -> !after.contains(key)).forEach(removed);
+        after.stream().filter(key -> !before.contains(key)).forEach(added);
+    }
+
+    private static List<String> names(Placement row) {
+        return Stream.concat(
+                        Stream.of(row.name()).filter(_ -> row.state().isLive()),
+                        row
+                                .claim()
+                                .filter(claim -> claim.state().isLive())
+                                .map(Placement.Claim::name)
+                                .stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Integer> cells(Placement row) {
+        boolean isStored = row.state() != Placement.State.PURGED;
+        return Stream.concat(
+                Stream.of(row.cell()).filter(_ -> isStored), row.destination().stream());
+    }
+
+    private static List<Key> indexes(Placement row) {
+        String id = row.graph().value();
+        var keys = new ArrayList<Key>();
+        names(row).forEach(name -> keys.add(name(row.tenant(), name)));
+        row.parent()
+                .filter(_ -> !names(row).isEmpty())
+                .ifPresent(parent -> keys.add(Rows.SPACE.key("subgraph", parent.value(), id)));
+        cells(row).forEach(cell -> keys.add(Rows.SPACE.key("cell-graph", cell, id)));
+        row.destination().ifPresent(_ -> keys.add(Rows.SPACE.key("moving", id)));
+        row.claim().ifPresent(_ -> keys.add(Rows.SPACE.key("claimed", id)));
+        if (row.state() == Placement.State.DELETED) {
+            keys.add(Rows.SPACE.key("deleted", row.tenant(), row.name(), id));
+        }
+        return keys;
+    }
+
+    private static List<Key> counters(Placement row) {
+        var keys = new ArrayList<Key>();
+        if (row.state() == Placement.State.DELETED) {
+            keys.add(Rows.SPACE.key("deleted-graphs", row.tenant()));
+        }
+        if (row.parent().isEmpty()) {
+            cells(row).forEach(cell -> keys.add(slots(cell)));
+        }
+        if (!names(row).isEmpty()) {
+            keys.add(Rows.SPACE.key("graphs", row.tenant()));
+            keys.add(Rows.SPACE.key("graphs", row.tenant(), row.actor()));
+        }
+        return keys;
+    }
+
+    private static Tuple encode(Placement row) {
+        List<@Nullable Object> fields =
+                Arrays.asList(
+                        row.state().name(),
+                        row.tenant(),
+                        row.actor(),
+                        row.name(),
+                        row.parent().map(GraphId::value).orElse(null),
+                        row.cell(),
+                        row.epoch(),
+                        row.destination().orElse(null),
+                        row.claim()
+                                .map(claim ->
+                                        Tuple.of(claim.nonce(), claim.state().name(), claim.name()))
+                                .orElse(null),
+                        row.changed());
+        return Tuple.record(fields);
+    }
+
+    static Placement decode(Reader.Entry entry) {
+        return entry.record(row -> decode(new GraphId(entry.key().tuple().string(1)), row));
+    }
+
+    private static Placement decode(GraphId graph, Tuple row) {
+        return new Placement(
+                graph,
+                row.string(1),
+                row.string(2),
+                row.string(3),
+                row.isNull(4) ? Optional.empty() : Optional.of(new GraphId(row.string(4))),
+                Math.toIntExact(row.number(5)),
+                Placement.State.valueOf(row.string(0)),
+                row.number(6),
+                row.isNull(7) ? Optional.empty() : Optional.of(Math.toIntExact(row.number(7))),
+                row.isNull(8) ? Optional.empty() : Optional.of(claim(row.tuple(8))),
+                row.number(9));
+    }
+
+    private static Placement.Claim claim(Tuple row) {
+        return new Placement.Claim(
+                row.number(0), Placement.State.valueOf(row.string(1)), row.string(2));
+    }
+
+    static void checkQuota(Placements.Limits limits, Reader reader, Intent intent) {
+        long all = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant()));
+        if (all >= limits.tenant()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The tenant %s has %d graphs, which is its limit (tenant-graphs): delete some first"
+                            .formatted(intent.tenant(), all));
+        }
+        long own = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant(), intent.actor()));
+        if (own >= limits.actor()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "%s has created %d graphs, which is the limit (token-graphs): delete some first"
+                            .formatted(intent.actor(), own));
+        }
+        // they keep their slots, which other tenants need too
+        long deleted = Rows.counter(reader, Rows.SPACE.key("deleted-graphs", intent.tenant()));
+        if (intent.creation().isPresent() && deleted > limits.tenant()) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "The tenant %s has %d deleted graphs, which is more than tenant-graphs: purge some first"
+                            .formatted(intent.tenant(), deleted));
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.hedgerow.cells;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+
+/**
+ * A class of cells, with the limits of the graphs in them.
+ *
+ * @param slots graphs in one cell; subgraphs take none
+ * @param graphBytes of one graph on disk, with its history; 0 for no limit
+ * @param queryBytes the working memory of one token on one node; 0 for the limit of the node
+ */
+public record Tier(String name, int slots, long graphBytes, long queryBytes) {
+    private static final int SLOTS_MAX = 1_000_000;
+    public static final Tier STANDARD = new Tier("standard", 100_000, 0, 0);
+
+    public Tier {
+        Rows.checkName("tier", name);
+        if (slots < 1 || slots > SLOTS_MAX || graphBytes < 0 || queryBytes < 0) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The tier '%s' needs 1 to %,d slots, and sizes that are not negative"
+                            .formatted(name, SLOTS_MAX));
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.hedgerow.machines;
+
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.CellStatus;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.VolumeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a provider has, beside the cells of the registry. */
+public record Inventory(
+        String provider,
+        List<Machine> machines,
+        List<Disk> disks,
+        List<Disk.Snapshot> snapshots,
+        List<CellStatus> cells) {
+    public List<Disk> disksOf(InstanceId machine) {
+        return disks.stream().filter(each -> each.isOn(machine)).toList();
+    }
+
+    /** The cell that last reported the volume. */
+    public Optional<CellStatus> cellOf(VolumeId volume) {
+        return cells.stream()
+                .filter(cell ->
+                        cell.report().members().stream()
+                                .anyMatch(member -> member.volumes().contains(volume.value())))
+                .findFirst();
+    }
+
+    /** {@code stopped}, {@code attached}, {@code new} or {@code spare}. */
+    public String state(Machine machine) {
+        if (machine.isStopped()) {
+            return "stopped";
+        }
+        if (!disksOf(machine.id()).isEmpty()) {
+            return "attached";
+        }
+        return machine.wantsEmptyVolume() ? "new" : "spare";
+    }
+
+    /** What an operator has to repair. */
+    public List<String> problems() {
+        var problems = new ArrayList<String>();
+        for (Machine machine : machines) {
+            List<Disk> own = disksOf(machine.id());
+            if (own.size() > 1) {
+                problems.add(several(machine.id(), own));
+            } else if (machine.isStopped()
+                    && own.stream().anyMatch(disk -> cellOf(disk.id()).isPresent())) {
+                problems.add(
+                        "The instance %s has a cell and is stopped: start it, or run 'hedgerow instance replace %<s'"
+                                .formatted(machine.id()));
+            }
+        }
+        disks.stream()
+                .filter(disk -> disk.holder().isEmpty())
+                .forEach(disk ->
+                        cellOf(disk.id())
+                                .ifPresent(cell ->
+                                        problems.add(
+                                                "The volume %s of the cell %s has no instance: run 'hedgerow instance replace %s'"
+                                                        .formatted(
+                                                                disk.id(),
+                                                                cell.cell().name(),
+                                                                cell.report()
+                                                                        .members()
+                                                                        .getFirst()
+                                                                        .instance()))));
+        return problems;
+    }
+
+    static String several(InstanceId machine, List<Disk> disks) {
+        return "The instance %s has the volumes %s, and a node serves only one: detach the others with the provider's tools"
+                .formatted(machine, disks.stream().map(Disk::id).toList());
+    }
+
+    /**
+     * Its volume, also if a terminated machine or an unfinished replacement has left that detached.
+     */
+    Disk diskOf(InstanceId machine) {
+        List<Disk> own = disksOf(machine);
+        if (own.size() > 1) {
+            throw HedgerowException.of(Failure.WRONG_STATE, several(machine, own));
+        }
+        return Stream.concat(
+                        own.stream(),
+                        disks.stream()
+                                .filter(disk ->
+                                        disk.holder().isEmpty()
+                                                && cellOf(disk.id())
+                                                        .filter(cell -> isServedBy(cell, machine))
+                                                        .isPresent()))
+                .findFirst()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.VOLUME_NOT_FOUND,
+                                "%s has no volume of %s, and no empty one takes its place; see 'hedgerow instance list --provider'. A member of a cluster is replaced by a join"
+                                        .formatted(machine, provider)));
+    }
+
+    static boolean isServedBy(CellStatus cell, InstanceId machine) {
+        return cell.report().members().stream()
+                .anyMatch(member -> member.instance().equals(machine.value()));
+    }
+
+    Cell requireCell(VolumeId volume) {
+        return cellOf(volume)
+                .map(CellStatus::cell)
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "No cell has reported the volume %s; see 'hedgerow volume list --provider'"
+                                        .formatted(volume)));
+    }
+
+    Disk require(VolumeId id) {
+        return disks.stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> missing(provider, id));
+    }
+
+    static HedgerowException missing(String provider, VolumeId id) {
+        return HedgerowException.of(
+                Failure.VOLUME_NOT_FOUND,
+                "The provider %s has no volume %s; see 'hedgerow volume list --provider'"
+                        .formatted(provider, id));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.hedgerow.machines;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.LocalPaths;
+import dev.hedgerow.kernel.VolumeId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * The machines and volumes of one fleet. Every change is idempotent. One that returns a boolean
+ * starts its work and says whether it is complete, so callers repeat it. Lists can be a moment
+ * behind. Thread-safe.
+ */
+public interface Provider {
+    /**
+     * @param setting {@code local:DIRECTORY} or {@code aws:FLEET}
+     */
+    static Provider of(String setting) {
+        if (setting.startsWith("local:/")) {
+            return new LocalProvider(
+                    LocalPaths.requireLocal(Path.of(setting.substring("local:".length())))
+                            .normalize());
+        }
+        if (setting.matches("aws:[a-z0-9-]{1,63}")) {
+            return AwsProvider.of(setting.substring("aws:".length()));
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_CONFIGURATION,
+                "'%s' is not a provider: expected local:/DIRECTORY or aws:NAME".formatted(setting));
+    }
+
+    /** As in its setting. */
+    String name();
+
+    List<Machine> machines();
+
+    List<Disk> disks();
+
+    List<Disk.Snapshot> snapshots();
+
+    default Optional<Disk> disk(VolumeId id) {
+        return disks().stream().filter(each -> each.id().equals(id)).findFirst();
+    }
+
+    default List<Disk> disksOf(InstanceId machine) {
+        return disks().stream().filter(each -> each.isOn(machine)).toList();
+    }
+
+    /**
+     * @throws HedgerowException VOLUME_NOT_FOUND
+     */
+    default Disk require(VolumeId id) {
+        return disk(id).orElseThrow(() -> Inventory.missing(name(), id));
+    }
+
+    /**
+     * Makes this process a machine, until it ends or registers with another id.
+     *
+     * @param zone empty for the provider's choice
+     */
+    void register(InstanceId id, Optional<String> zone, boolean wantsEmptyVolume);
+
+    /** How long a machine gets to stop by itself. Other changes may take ten times as long. */
+    Duration grace();
+
+    boolean stop(InstanceId machine, boolean isForced);
+
+    boolean create(VolumeId id, String zone, int gibibytes);
+
+    /**
+     * @throws HedgerowException WRONG_STATE if another machine has it, or its epoch is higher
+     */
+    boolean attach(VolumeId id, InstanceId machine, long epoch);
+
+    /**
+     * Complete when the machine does not have the volume. Never takes it from one that can still
+     * write.
+     *
+     * @throws HedgerowException LOCKED
+     */
+    boolean detach(VolumeId id, InstanceId machine);
+
+    /** Never shrinks it. */
+    boolean grow(VolumeId id, int gibibytes);
+
+    /**
+     * Called on the machine with the volume.
+     *
+     * @param backup writes a backup of the store to a directory, for a provider without atomic
+     *     snapshots
+     */
+    void snapshot(VolumeId id, String name, Consumer<Path> backup);
+
+    void deleteSnapshot(VolumeId id, String name);
+
+    /**
+     * Returns the data directory on a volume of this machine; empty until its device appears.
+     *
+     * @param place a directory that can be the mount point
+     * @param mayFormat whether a volume without a file system gets one
+     */
+    Optional<Path> mount(Disk disk, Path place, boolean mayFormat);
+
+    /**
+     * Grows the file system of a mounted volume; false while its device is still smaller than the
+     * volume.
+     */
+    boolean fill(Disk disk);
+
+    /** The capacity of a volume that shares its file system with others, in bytes. */
+    default OptionalLong quota(VolumeId id) {
+        return OptionalLong.empty();
+    }
+}

@@ -1,0 +1,203 @@
+package dev.hedgerow.machines;
+
+import dev.hedgerow.cells.Placement;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Priority;
+import dev.hedgerow.operations.RetryPolicy;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Gives the volume of a one-node cell to a spare. Missing heartbeats do not prove that the old
+ * instance has ended, so the provider stops it first (fencing by STONITH, as in Pacemaker). The
+ * first heartbeat of the spare changes the cell's one row in the registry, which is the route to
+ * all its graphs.
+ */
+record ReplaceInstance(Machines.Context context) implements OperationType<ReplaceInstance.Request> {
+    private static final int NAMED_MAX = 100;
+
+    /**
+     * @param epoch of the new attachment
+     */
+    record Request(int cell, String cellName, String volume, String from, String to, long epoch) {}
+
+    /**
+     * Numbers of graphs, and the first of each kind.
+     *
+     * @param failed placed in the cell, but not on its volume
+     * @param unplaced on the volume, but not placed in the cell
+     */
+    record Report(
+            String cell,
+            String instance,
+            int updated,
+            int failed,
+            int unplaced,
+            List<String> updatedGraphs,
+            List<String> failedGraphs,
+            List<String> unplacedGraphs) {}
+
+    @Override
+    public String kind() {
+        return "replace-instance";
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    @Override
+    public Priority lane() {
+        return Priority.INTERACTIVE;
+    }
+
+    @Override
+    public RetryPolicy retry() {
+        return new RetryPolicy(
+                3, Duration.ofSeconds(1), Duration.ofSeconds(2), Set.of(Failure.CORRUPT));
+    }
+
+    /** Excludes no operation on the volume or the cell, which may wait for the lost instance. */
+    @Override
+    public List<Target> targets(Request request) {
+        return List.of(
+                Target.exclusive("instance", request.from()),
+                Target.exclusive("instance", request.to()),
+                Target.shared("volume", request.volume()));
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        var volume = new VolumeId(request.volume());
+        var to = new InstanceId(request.to());
+        Poll poll = context.poll(steps);
+        // one step, because a service manager can start the instance again in between
+        steps.run(
+                "stop and detach", () -> release(volume, new InstanceId(request.from()), to, poll));
+        steps.run("attach", () -> context.attach(volume, to, request.epoch(), poll));
+        steps.commit(
+                "fence",
+                tx -> context.cells().registry().replace(tx, request.from(), request.to()));
+        steps.run("reroute", () -> context.awaitCell(volume, to, poll));
+        Report report = steps.run("compare", Report.class, () -> compare(request, poll));
+        steps.commit(
+                "alert",
+                tx ->
+                        context.layers()
+                                .replaced(
+                                        tx,
+                                        Map.of(
+                                                "operation",
+                                                steps.id().value(),
+                                                "cell",
+                                                request.cellName(),
+                                                "from",
+                                                request.from(),
+                                                "to",
+                                                request.to(),
+                                                "updated",
+                                                Integer.toString(report.updated()),
+                                                "failed",
+                                                Integer.toString(report.failed()))));
+        if (report.failed() > 0) {
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "%s serves %d graphs of the cell %s, but the volume %s lacks %d: %s. Restore them from a backup"
+                            .formatted(
+                                    to,
+                                    report.updated(),
+                                    request.cellName(),
+                                    volume,
+                                    report.failed(),
+                                    report.failedGraphs().stream().limit(10).toList()));
+        }
+        steps.output(report);
+    }
+
+    private void release(VolumeId volume, InstanceId from, InstanceId to, Poll poll) {
+        Provider provider = context.provider();
+        context.requireFree(to, volume);
+        Deadline grace = poll.clock().deadline(provider.grace());
+        // also without the volume, it could answer from memory; with another one, it serves another
+        // cell
+        if (provider.disksOf(from).stream().allMatch(own -> own.id().equals(volume))
+                && provider.machines().stream().anyMatch(each -> each.id().equals(from))) {
+            poll.until(
+                    "The instance %s does not stop, so it keeps its volume".formatted(from),
+                    () -> provider.stop(from, grace.passed(poll.clock())));
+        }
+        poll.until(
+                "The volume %s does not detach, so its graphs stay with %s, which can be started again"
+                        .formatted(volume, from),
+                () -> provider.detach(volume, from));
+    }
+
+    private Map<String, Placement> placed(int cell) {
+        return context.read(now ->
+                context.cells()
+                        .placements()
+                        .in(now, cell, "")
+                        .collect(Collectors.toMap(row -> row.graph().value(), row -> row)));
+    }
+
+    /**
+     * The cell serves meanwhile, so only placements count that are the same before and after its
+     * list.
+     */
+    private Report compare(Request request, Poll poll) {
+        Map<String, Placement> before = placed(request.cell());
+        var stored = new TreeSet<String>();
+        poll.untilStarted(
+                "%s does not list its graphs".formatted(request.to()),
+                () ->
+                        !stored.addAll(
+                                context.cells()
+                                        .link()
+                                        .call(
+                                                request.cell(),
+                                                CellAgent.GRAPHS,
+                                                new CellAgent.After(
+                                                        stored.isEmpty() ? "" : stored.last()))
+                                        .graphs()));
+        Map<String, Placement> after = placed(request.cell());
+        var updated = new ArrayList<String>();
+        var failed = new ArrayList<String>();
+        after.forEach((id, row) -> {
+            if (stored.contains(id)) {
+                updated.add(row.name());
+            } else if (row.equals(before.get(id))
+                    && row.state() == Placement.State.ACTIVE
+                    && row.claim().isEmpty()) {
+                failed.add(row.name());
+            }
+        });
+        stored.removeIf(id -> before.containsKey(id) || after.containsKey(id));
+        return new Report(
+                request.cellName(),
+                request.to(),
+                updated.size(),
+                failed.size(),
+                stored.size(),
+                first(updated),
+                first(failed),
+                first(stored));
+    }
+
+    private static List<String> first(Collection<String> names) {
+        return names.stream().sorted().limit(NAMED_MAX).toList();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.hedgerow.machines;
+
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InstanceId;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The start of a node whose data is on a volume. Its own directory has only its id, and the id
+ * under which it last used a volume.
+ */
+public final class VolumeHost {
+    private static final System.Logger LOG = System.getLogger(VolumeHost.class.getName());
+
+    private final Provider provider;
+    private final Path folder;
+    private final Environment environment;
+    private final InstanceId id;
+    private final boolean wantsEmptyVolume;
+
+    /**
+     * @param isNew whether it may have no data yet
+     */
+    public record Mount(Disk disk, Path data, boolean isNew) {}
+
+    /**
+     * Registers this machine. One whose volume went to another is retired in that cell, so it
+     * becomes a spare with a new id.
+     *
+     * @param folder locked by the caller
+     */
+    public VolumeHost(
+            Provider provider,
+            Path folder,
+            Optional<String> zone,
+            boolean hasCellToken,
+            Environment environment) {
+        this.provider = provider;
+        this.folder = folder;
+        this.environment = environment;
+        Optional<InstanceId> used = read(folder.resolve("used"));
+        wantsEmptyVolume = hasCellToken && used.isEmpty();
+        InstanceId chosen =
+                read(folder.resolve("instance")).orElseGet(new Ids(environment)::instance);
+        write("instance", chosen);
+        // from here on no volume is taken from this id, so the next answer stays true
+        provider.register(chosen, zone, wantsEmptyVolume);
+        if (used.equals(Optional.of(chosen)) && provider.disksOf(chosen).isEmpty()) {
+            chosen = new Ids(environment).instance();
+            write("instance", chosen);
+            provider.register(chosen, zone, false);
+        }
+        id = chosen;
+    }
+
+    public InstanceId id() {
+        return id;
+    }
+
+    private static Optional<InstanceId> read(Path file) {
+        try {
+            return Files.exists(file)
+                    ? Optional.of(new InstanceId(Files.readString(file)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "%s cannot be read".formatted(file));
+        }
+    }
+
+    private void write(String name, InstanceId value) {
+        DurableFiles.write(folder.resolve(name), value.value().getBytes(StandardCharsets.US_ASCII));
+    }
+
+    public boolean wantsEmptyVolume() {
+        return wantsEmptyVolume;
+    }
+
+    /**
+     * Waits for a volume, and mounts it.
+     *
+     * @throws HedgerowException WRONG_STATE if it has several
+     */
+    public Mount await() {
+        while (true) {
+            try {
+                List<Disk> disks = provider.disksOf(id);
+                if (disks.size() > 1) {
+                    throw HedgerowException.of(Failure.WRONG_STATE, Inventory.several(id, disks));
+                }
+                Optional<Mount> mount = disks.stream().findFirst().flatMap(this::mount);
+                if (mount.isPresent()) {
+                    return mount.get();
+                }
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.UNAVAILABLE) {
+                    throw e;
+                }
+                LOG.log(System.Logger.Level.WARNING, e.getMessage());
+            }
+            environment.clock().sleep(Poll.interval(provider));
+        }
+    }
+
+    private Optional<Mount> mount(Disk disk) {
+        boolean isNew = wantsEmptyVolume && disk.epoch() <= 1;
+        return provider.mount(disk, folder.resolve("volume"), isNew)
+                .map(data -> new Mount(disk, data, isNew));
+    }
+
+    /** Call it before the store opens. This machine never formats a volume afterwards. */
+    public void markUsed() {
+        write("used", id);
+    }
+}

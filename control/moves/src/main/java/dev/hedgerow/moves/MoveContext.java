@@ -1,0 +1,153 @@
+package dev.hedgerow.moves;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.State;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Transfers;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The rows and dependencies that both sides of a move use. */
+record MoveContext(
+        int cell,
+        Store store,
+        Cargo cargo,
+        CellCalls calls,
+        Moves.Settings settings,
+        Environment environment) {
+    static final Subspace SPACE = new Subspace(31, "moves");
+    static final KeyRange PENDING = KeyRange.below(SPACE, Tuple.of("pending"));
+    private static final int CALLS_MAX = 3;
+
+    static Key key(String root) {
+        return SPACE.key("custody", root);
+    }
+
+    static KeyRange staged(String root) {
+        return KeyRange.below(SPACE, Tuple.of("staged", root));
+    }
+
+    static Optional<Custody> find(Reader reader, String root) {
+        return reader.get(key(root))
+                .map(entry ->
+                        entry.record(row ->
+                                new Custody(
+                                        Message.strings(row.tuple(0)),
+                                        row.number(1),
+                                        State.valueOf(row.string(2)),
+                                        Math.toIntExact(row.number(3)),
+                                        Instant.ofEpochMilli(row.number(4)),
+                                        row.tuple(5))));
+    }
+
+    /** Fails with STALE_EPOCH unless the row has the epoch and one of the states. */
+    static Custody require(Reader reader, String root, long epoch, State... states) {
+        return find(reader, root)
+                .filter(row -> row.epoch() == epoch)
+                .filter(row -> List.of(states).contains(row.state()))
+                .orElseThrow(() -> stale(root, epoch));
+    }
+
+    static HedgerowException stale(String root, long epoch) {
+        return HedgerowException.of(
+                Failure.STALE_EPOCH, "Move %d of the graph %s has ended".formatted(epoch, root));
+    }
+
+    Custody put(
+            Transaction tx, List<String> graphs, long epoch, State state, int peer, Tuple detail) {
+        var row = new Custody(graphs, epoch, state, peer, store.time(), detail);
+        tx.put(
+                key(row.root()),
+                Tuple.record(
+                        List.of(
+                                Tuple.ofAll(graphs),
+                                epoch,
+                                state.name(),
+                                peer,
+                                row.since().toEpochMilli(),
+                                detail)));
+        Key pending = SPACE.key("pending", row.root());
+        if (state == State.ACTIVE || state == State.ABSENT) {
+            tx.delete(pending);
+        } else {
+            tx.put(pending, Tuple.of());
+        }
+        return row;
+    }
+
+    Custody advance(Transaction tx, Custody row, State next, Object... detail) {
+        return put(tx, row.graphs(), row.epoch(), next, row.peer(), Tuple.of(detail));
+    }
+
+    static void recordCopy(Transaction tx, String graph, long cell) {
+        tx.put(SPACE.key("copy", graph, cell), Tuple.of());
+    }
+
+    static List<Integer> copies(Reader reader, String graph) {
+        var copies = new ArrayList<Integer>();
+        reader.stream(KeyRange.below(SPACE, Tuple.of("copy", graph)))
+                .forEach(row -> copies.add(Math.toIntExact(row.key().tuple().number(2))));
+        return copies;
+    }
+
+    static void recordRoot(Transaction tx, String graph, String root) {
+        tx.put(SPACE.key("root", graph), Tuple.of(root));
+    }
+
+    /** The row that decides about the keys of a graph in this cell. */
+    static Optional<Custody> governing(Reader reader, String graph) {
+        return reader.get(SPACE.key("root", graph))
+                .flatMap(root -> find(reader, root.tuple().string(0)))
+                .filter(row -> row.graphs().contains(graph));
+    }
+
+    /** The state can quote rows, so no version of it stays. */
+    static void eraseStaged(Transaction tx, String root) {
+        tx.stream(staged(root)).forEach(part -> tx.erase(part.key(), tx.stamp()));
+    }
+
+    Transfers transfers() {
+        return store.transfers();
+    }
+
+    List<Transfers.Extent> extents(Custody row) {
+        return row.graphs().stream().map(cargo::extent).toList();
+    }
+
+    boolean isOlder(Custody row, Duration age) {
+        return !row.since().plus(age).isAfter(store.time());
+    }
+
+    void reached(Moves.Step step) {
+        settings.failpoints().reached(step);
+    }
+
+    Tuple call(int to, Message.Type type, String root, long epoch, Object... body) {
+        byte[] message = new Message(type, root, epoch, Tuple.of(body)).encode();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return Tuple.decode(calls.call(to, message));
+            } catch (HedgerowException e) {
+                if (attempt == CALLS_MAX || e.failure().kind() != Failure.Kind.UNAVAILABLE) {
+                    throw e;
+                }
+                environment.clock().sleep(Duration.ofMillis(20L * attempt));
+            }
+        }
+    }
+
+    Tuple call(Custody row, Message.Type type, Object... body) {
+        return call(row.peer(), type, row.root(), row.epoch(), body);
+    }
+}

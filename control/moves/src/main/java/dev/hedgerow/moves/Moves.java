@@ -1,0 +1,410 @@
+package dev.hedgerow.moves;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.moves.Custody.State;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The moves of one cell, on one of its nodes. Thread-safe; several nodes can work on the same rows.
+ */
+public final class Moves {
+    private static final System.Logger LOG = System.getLogger(Moves.class.getName());
+
+    private final MoveContext context;
+    private final Store store;
+    private final Sender sender;
+    private final Receiver receiver;
+
+    /** The cells with which this node settles now, and its own for drops. */
+    private final Set<Integer> busy = ConcurrentHashMap.newKeySet();
+
+    private final Set<Custody> evicted = ConcurrentHashMap.newKeySet();
+
+    /** The steps after which a test can stop a node. */
+    public enum Step {
+        STARTED,
+        CLAIMED,
+        STORED,
+        COPIED,
+        SEALED,
+        STAGED,
+        PREPARED,
+        RELEASED,
+        RAISED,
+        ACTIVATED,
+        CONFIRMED,
+        HIDDEN,
+        DROPPED
+    }
+
+    /**
+     * @param lease a copy without progress for this long is aborted
+     * @param seal a longer pause of writes aborts the move
+     * @param retained how long the source keeps its copy for earlier readers, and then its fences
+     * @param freeBytes of this node's disk
+     */
+    public record Settings(
+            Duration lease,
+            Duration seal,
+            Duration retained,
+            LongSupplier freeBytes,
+            Failpoints<Step> failpoints) {
+        public static Settings standard(LongSupplier freeBytes) {
+            return new Settings(
+                    Duration.ofMinutes(1),
+                    Duration.ofSeconds(5),
+                    Duration.ofMinutes(10),
+                    freeBytes,
+                    Failpoints.none());
+        }
+    }
+
+    /**
+     * The departures of this node since its start.
+     *
+     * @param paused from seal to activation, summed over the completed ones
+     */
+    public record Totals(long completed, long interrupted, Duration paused) {}
+
+    public Moves(
+            int cell,
+            Store store,
+            Cargo cargo,
+            CellCalls calls,
+            Settings settings,
+            Environment environment) {
+        this.store = store;
+        context = new MoveContext(cell, store, cargo, calls, settings, environment);
+        sender = new Sender(context);
+        receiver = new Receiver(context);
+    }
+
+    /**
+     * Asks a cell to move graphs. Can be repeated.
+     *
+     * @param graphs the root first
+     * @param epoch higher than that of all earlier moves of the root, each of which is completed or
+     *     aborted
+     */
+    public MoveStatus start(int from, List<String> graphs, long epoch, int to) {
+        return Message.status(
+                context.call(
+                        from,
+                        Message.Type.START,
+                        graphs.getFirst(),
+                        epoch,
+                        Tuple.ofAll(graphs),
+                        to));
+    }
+
+    public MoveStatus status(int from, String root, long epoch) {
+        return Message.status(context.call(from, Message.Type.STATUS, root, epoch));
+    }
+
+    /** Aborts a move unless it has passed its commit point. */
+    public MoveStatus abort(int from, String root, long epoch) {
+        return Message.status(context.call(from, Message.Type.ABORT, root, epoch));
+    }
+
+    /** Answers a message of {@link CellCalls}. */
+    public byte[] handle(byte[] request) {
+        Message message = Message.decode(request);
+        String root = message.root();
+        long epoch = message.epoch();
+        Tuple body = message.body();
+        Tuple answer = Tuple.of();
+        switch (message.type()) {
+            case START ->
+                    answer =
+                            Message.answer(
+                                    sender.start(
+                                            Message.strings(body.tuple(0)),
+                                            epoch,
+                                            Math.toIntExact(body.number(1))));
+            case STATUS -> answer = Message.answer(sender.status(root, epoch));
+            case ABORT ->
+                    answer =
+                            Message.answer(
+                                    sender.abort(
+                                            root,
+                                            epoch,
+                                            Failure.CANCELLED,
+                                            "The move was cancelled"));
+            case BEGIN -> answer = Tuple.of(receiver.begin(message));
+            case PAGE -> receiver.page(message);
+            case STAGE -> receiver.stage(message);
+            case ACTIVATE -> receiver.activate(root, epoch, body.stamp(0));
+        }
+        return answer.encode();
+    }
+
+    public Totals totals() {
+        return sender.totals();
+    }
+
+    public static Optional<Custody> custody(Reader reader, String root) {
+        return MoveContext.find(reader, root);
+    }
+
+    /** All ownership rows of a cell. */
+    public static List<Custody> custodies(Reader reader) {
+        var rows = new ArrayList<Custody>();
+        reader.stream(KeyRange.below(MoveContext.SPACE, Tuple.of("custody")))
+                .forEach(each ->
+                        rows.add(custody(reader, each.key().tuple().string(1)).orElseThrow()));
+        return rows;
+    }
+
+    /**
+     * Gives up graphs that another cell owns in a higher epoch, as a cell that was restored from a
+     * backup must. Their rows are dropped later.
+     *
+     * @param graphs the root first
+     * @param epoch nothing changes if this cell has received them in that or a later one
+     */
+    public void disown(
+            Transaction tx,
+            List<String> graphs,
+            long epoch,
+            int owner,
+            Consumer<String> beforeRelease) {
+        String root = graphs.getFirst();
+        if (custody(tx, root)
+                .filter(row ->
+                        row.epoch() > epoch || (row.epoch() == epoch && !row.state().isSending()))
+                .isPresent()) {
+            return;
+        }
+        for (String graph : graphs) {
+            beforeRelease.accept(graph);
+            context.cargo().release(tx, graph, owner);
+            context.transfers().seal(tx, context.cargo().extent(graph));
+            MoveContext.recordRoot(tx, graph, root);
+        }
+        context.put(tx, graphs, epoch, State.RETAINED, owner, Tuple.of());
+    }
+
+    /**
+     * The graphs that the other cell has had too, and for which no row says that this cell owns
+     * them.
+     */
+    public static List<String> unclaimed(Reader reader, int other) {
+        var graphs = new ArrayList<String>();
+        for (Reader.Entry each :
+                reader.stream(KeyRange.below(MoveContext.SPACE, Tuple.of("copy")))) {
+            Tuple key = each.key().tuple();
+            if (key.number(2) == other
+                    && MoveContext.governing(reader, key.string(1))
+                            .filter(row -> row.state().isOwner())
+                            .isEmpty()) {
+                graphs.add(key.string(1));
+            }
+        }
+        return graphs;
+    }
+
+    /** The cells that have had rows of a graph, as its owner knows them. */
+    public static List<Integer> copies(Reader reader, String graph) {
+        return MoveContext.copies(reader, graph);
+    }
+
+    /** Whether this cell is sending the graph, as a root or as a subgraph. */
+    public static boolean isLeaving(Reader reader, String graph) {
+        return MoveContext.governing(reader, graph)
+                .filter(row -> row.state().isSending())
+                .isPresent();
+    }
+
+    /** The keys of this module, for a purge. */
+    public static KeyRange keys() {
+        return KeyRange.all(MoveContext.SPACE);
+    }
+
+    /**
+     * Continues what failures have interrupted, and drops old copies. To be called about once a
+     * second. Calls and drops run on other threads, so that neither delays the end of a seal.
+     *
+     * @param leads whether this node does the cell's share of the work
+     * @return whether any row needs further steps
+     */
+    public boolean settle(boolean leads) {
+        var rows = new LinkedHashSet<Custody>();
+        try (var now = store.snapshot()) {
+            now.stream(MoveContext.PENDING)
+                    .forEach(each ->
+                            rows.add(custody(now, each.key().tuple().string(1)).orElseThrow()));
+        }
+        evicted.retainAll(rows);
+        var lanes = new TreeMap<Integer, List<Custody>>();
+        for (Custody row : rows) {
+            if (!row.state().isOwner() && !row.state().isReceiving() && evicted.add(row)) {
+                row.graphs().forEach(context.cargo()::evict);
+            }
+            if (!leads || !context.isOlder(row, patience(row.state()))) {
+                continue;
+            }
+            if (row.state().isSending()) {
+                attempt(row);
+            } else {
+                boolean isLocal = row.state() == State.DROPPING || row.state() == State.DROPPED;
+                lanes.computeIfAbsent(isLocal ? context.cell() : row.peer(), _ -> new ArrayList<>())
+                        .add(row);
+            }
+        }
+        lanes.forEach((cell, due) -> {
+            if (busy.add(cell)) {
+                var _ =
+                        context.environment()
+                                .threads()
+                                .start(
+                                        "graph-moves",
+                                        () -> {
+                                            try {
+                                                due.forEach(this::attempt);
+                                            } finally {
+                                                busy.remove(cell);
+                                            }
+                                        });
+            }
+        });
+        return !rows.isEmpty();
+    }
+
+    private Duration patience(State state) {
+        Settings settings = context.settings();
+        return switch (state) {
+            case COPYING -> settings.lease();
+            case SEALED, CLEARING, IMPORTING, STAGED -> settings.seal();
+            case RETAINED, DROPPED -> settings.retained();
+            case RELEASED, DROPPING, ACTIVE, ABSENT -> Duration.ZERO;
+        };
+    }
+
+    private void attempt(Custody row) {
+        try {
+            if (row.state() != State.RETAINED || context.cargo().mayDrop(row)) {
+                step(row);
+            }
+        } catch (HedgerowException e) {
+            LOG.log(System.Logger.Level.DEBUG, "The move of " + row.root() + " continues later", e);
+        }
+    }
+
+    private void step(Custody row) {
+        switch (row.state()) {
+            case COPYING, SEALED -> {
+                var _ =
+                        sender.abort(
+                                row.root(),
+                                row.epoch(),
+                                Failure.DEADLINE_EXCEEDED,
+                                "The move made no progress, so cell %d keeps the graph; try again"
+                                        .formatted(context.cell()));
+            }
+            case RELEASED -> {
+                if (context.calls().isRemoved(row.peer())) {
+                    change(row, State.RETAINED, _ -> {});
+                } else {
+                    sender.handOver(row);
+                }
+            }
+            case CLEARING, IMPORTING, STAGED -> {
+                if (context.calls().isRemoved(row.peer())
+                        || status(row.peer(), row.root(), row.epoch())
+                                instanceof MoveStatus.Aborted) {
+                    hide(row);
+                }
+            }
+            case RETAINED -> hide(row);
+            case DROPPING -> {
+                context.extents(row)
+                        .forEach(each -> context.transfers().drop(each, tx -> unchanged(tx, row)));
+                context.reached(Step.DROPPED);
+                change(row, State.DROPPED, _ -> {});
+            }
+            case DROPPED ->
+                    change(
+                            row,
+                            State.ABSENT,
+                            tx ->
+                                    context.extents(row)
+                                            .forEach(each -> context.transfers().forget(tx, each)));
+            case ACTIVE, ABSENT -> {}
+        }
+    }
+
+    private void hide(Custody row) {
+        change(
+                row,
+                State.DROPPING,
+                tx -> {
+                    context.extents(row).forEach(each -> context.transfers().hide(tx, each));
+                    MoveContext.eraseStaged(tx, row.root());
+                });
+        context.reached(Step.HIDDEN);
+    }
+
+    private static void unchanged(Transaction tx, Custody row) {
+        if (!MoveContext.require(tx, row.root(), row.epoch(), row.state())
+                .graphs()
+                .equals(row.graphs())) {
+            throw MoveContext.stale(row.root(), row.epoch());
+        }
+    }
+
+    private void change(Custody row, State next, Consumer<Transaction> effect) {
+        var _ =
+                store.transact(tx -> {
+                    unchanged(tx, row);
+                    effect.accept(tx);
+                    return context.advance(tx, row, next);
+                });
+    }
+
+    /**
+     * Drops this cell's copy of a graph now, for an erasure at its owner. A move to this cell is
+     * aborted.
+     *
+     * @throws HedgerowException LOCKED if this cell is or becomes the owner
+     */
+    public void discard(String graph) {
+        while (true) {
+            Custody row = store.transact(tx -> MoveContext.governing(tx, graph)).orElse(null);
+            if (row == null || row.state() == State.DROPPED || row.state() == State.ABSENT) {
+                return;
+            }
+            if (row.state().isOwner()
+                    || (row.state().isReceiving()
+                            && !(abort(row.peer(), row.root(), row.epoch())
+                                    instanceof MoveStatus.Aborted))) {
+                throw HedgerowException.of(
+                        Failure.LOCKED,
+                        "Cell %d owns the graph %s".formatted(context.cell(), graph));
+            }
+            try {
+                step(row);
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.STALE_EPOCH) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,19 @@
+# Required. There is no public image: build dist/Dockerfile and push it to your registry.
+image: ""
+imagePullSecrets: []
+# 3 or 5. Before you lower it, remove the members with `hedgerow cluster remove`.
+replicas: 3
+heap: 1g
+resources:
+  requests: {cpu: "1", memory: 2Gi}
+  limits: {memory: 2Gi}
+storage: 20Gi
+storageClass: ""
+clusterDomain: cluster.local
+# A Secret with `token`, `tls.crt` and `tls.key`. Without it the chart generates one at the first
+# installation. Tools that only render templates, such as Argo CD, need it.
+existingSecret: ""
+# Further variables of the container, such as {name: HEDGEROW_WORKERS, value: "8"}.
+env: []
+nodeSelector: {}
+tolerations: []

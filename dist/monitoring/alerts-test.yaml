@@ -1,0 +1,19 @@
+# promtool test rules alerts-test.yaml
+rule_files: [alerts.yaml]
+tests:
+  - name: a failover is quiet, and a cluster without a majority is not hidden by another one
+    interval: 1m
+    input_series:
+      - {series: 'hedgerow_cluster_lease{job="hedgerow-a", instance="1"}', values: 1 1 0 0x20}
+      - {series: 'hedgerow_cluster_lease{job="hedgerow-a", instance="2"}', values: 0 0 0 1 1 0x20}
+      - {series: 'hedgerow_cluster_lease{job="hedgerow-b", instance="3"}', values: 1x20}
+      - {series: 'hedgerow_http_requests_seconds_count{job="hedgerow-a", status="200"}', values: 0+90x20}
+      - {series: 'hedgerow_http_requests_seconds_count{job="hedgerow-a", status="503"}', values: 0+10x20}
+      - {series: 'hedgerow_http_requests_seconds_count{job="hedgerow-b", status="404"}', values: 0+10x20}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="HedgerowNoLeader", job="hedgerow-a"}', value: 1}
+          - {labels: '{alertname="HedgerowRequestsFail", job="hedgerow-a"}', value: 1}

@@ -1,0 +1,109 @@
+# Scrape each cluster as its own job, with "hedgerow" in the name.
+groups:
+  - name: hedgerow
+    rules:
+      - alert: HedgerowNodeDown
+        expr: up{job=~".*hedgerow.*"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "Prometheus cannot reach the node. Start it, or replace it."}
+      - alert: HedgerowNoLeader
+        expr: max by (job) (hedgerow_cluster_lease) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "No member has the lease, so nothing is read or written. Start a majority."}
+      - alert: HedgerowMemberSilent
+        expr: hedgerow_cluster_silent > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A member does not answer the leader. See `hedgerow cluster status`."}
+      - alert: HedgerowMemberBehind
+        expr: hedgerow_cluster_read_lag_seconds > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Reads on this member wait. Check its disk and its network."}
+      - alert: HedgerowFrequentElections
+        expr: max by (job) (delta(hedgerow_cluster_term[15m])) > 10
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "Each election pauses requests. Check CPUs, disks and the network."}
+      - alert: HedgerowUpgradeUnfinished
+        expr: hedgerow_cluster_format_supported > hedgerow_cluster_format
+        for: 1d
+        labels: {severity: info}
+        annotations: {summary: "Upgrade all members, then run `hedgerow cluster upgrade`."}
+      - alert: HedgerowKeyNotRotated
+        expr: hedgerow_cluster_key_age_seconds > 35 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "`hedgerow cluster rotate` shows the reason."}
+      - alert: HedgerowCertificateExpires
+        expr: hedgerow_tls_certificate_left_seconds < 14 * 86400
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "Replace the files of tls-certificate and tls-key."}
+      - alert: HedgerowDiskLow
+        expr: hedgerow_disk_free_bytes < 1e9
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "A full disk rejects writes. Free space, or grow the volume."}
+      - alert: HedgerowDiskFills
+        expr: predict_linear(hedgerow_disk_free_bytes[6h], 86400) < 0
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "At this rate the disk is full within a day."}
+      - alert: HedgerowClockWrong
+        expr: abs(hedgerow_clock_offset_seconds) > 10
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Synchronize the clock of this machine."}
+      - alert: HedgerowRequestsFail
+        expr: sum by (job) (rate(hedgerow_http_requests_seconds_count{status=~"5.."}[5m])) / sum by (job) (rate(hedgerow_http_requests_seconds_count[5m])) > 0.05
+        for: 10m
+        labels: {severity: critical}
+        annotations: {summary: "More than 5 % of the requests fail. Run `hedgerow doctor`."}
+      - alert: HedgerowQueriesWait
+        expr: hedgerow_queries_waiting > 10
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "Queries need more CPUs than the node has."}
+      - alert: HedgerowOperationFailed
+        expr: max by (job) (delta(hedgerow_operations{state="failed"}[30m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "`hedgerow operation list` shows the reason."}
+      - alert: HedgerowErasureWaits
+        expr: max by (job) (hedgerow_erasures_open) > 0
+        for: 6h
+        labels: {severity: warning}
+        annotations: {summary: "`hedgerow operation show` says for which member or load."}
+      - alert: HedgerowSourceBehind
+        expr: hedgerow_source_lag_seconds > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A graph is behind its source, whose database keeps the log meanwhile."}
+      - alert: HedgerowBackupOld
+        expr: hedgerow_backup_age_seconds > 2 * 86400 or hedgerow_graph_backup_age_seconds > 2 * 86400
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "No scheduled backup has succeeded for two days. `hedgerow operation list` shows why."}
+      - alert: HedgerowWebhookFails
+        expr: rate(hedgerow_webhook_failures_total[15m]) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations: {summary: "`hedgerow webhook list` shows the last deliveries."}
+      - alert: HedgerowControlCellUnreachable
+        expr: hedgerow_registry_contact_age_seconds > 120 and hedgerow_cells > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "After registry-grace this node refuses all tokens. Start the control cell."}
+      - alert: HedgerowCellSilent
+        expr: hedgerow_cells_silent > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "A cell sends no heartbeat. See `hedgerow cell list`; start or replace its instance."}
+      - alert: HedgerowFleetDiffers
+        expr: hedgerow_fleet_findings > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "`hedgerow fleet reconcile` shows the differences."}

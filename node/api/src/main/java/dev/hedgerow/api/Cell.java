@@ -1,0 +1,144 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One store of a fleet: a node, or a cluster. The sizes are those of one member at the last
+ * heartbeat.
+ *
+ * @param number 0 for the control cell
+ * @param silent whether its heartbeats are missing
+ * @param graphs its taken slots: with deleted and arriving graphs, without subgraphs
+ * @param memoryBytes of the graphs that are loaded for queries
+ * @param token for {@code hedgerow up --cell-token}, valid once within an hour. Only the first
+ *     response to the creation contains it.
+ */
+public record Cell(
+        String name,
+        int number,
+        @Constraint(oneOf = {"joining", "ready", "cordoned", "removed"}) String state,
+        boolean silent,
+        String tier,
+        List<Member> members,
+        long graphs,
+        long slots,
+        long storedBytes,
+        long freeBytes,
+        long memoryBytes,
+        Optional<Instant> heartbeatAt,
+        Optional<Operation> lastOperation,
+        Optional<String> token) {
+    /** A node of a cell. */
+    @SchemaName("CellMember")
+    public record Member(String instance, String url, String zone, List<String> volumes) {}
+
+    /** All cells by number, and the graphs that are moving between them. */
+    public record Cells(List<Cell> cells, List<Placement> moves) {}
+
+    /**
+     * A request to add a cell.
+     *
+     * @param tier default: standard
+     */
+    public record CreateCell(String name, Optional<String> tier) {}
+
+    /**
+     * A class of cells, with the limits of the graphs in them.
+     *
+     * @param slots graphs in one cell
+     * @param graphBytes of one graph on disk, with its history; absent for no limit
+     * @param queryBytes the working memory of one token on one node; absent for the limit of the
+     *     node
+     */
+    public record Tier(
+            String name, int slots, Optional<Long> graphBytes, Optional<Long> queryBytes) {}
+
+    /** All tiers, by name. */
+    public record Tiers(List<Tier> tiers) {}
+
+    /**
+     * All limits of a tier.
+     *
+     * @param slots default: 100,000
+     */
+    public record PutTier(
+            @Constraint(min = 1, max = 1_000_000) Optional<Integer> slots,
+            Optional<Long> graphBytes,
+            Optional<Long> queryBytes) {}
+
+    /**
+     * Where a new graph may be placed. All that are given must hold.
+     *
+     * @param tier default: standard, unless a cell or a parent decides
+     * @param zone of a member of the cell
+     * @param parent a graph. The new one stays in its cell, and moves with it.
+     */
+    public record Requirements(
+            Optional<String> tier,
+            Optional<String> zone,
+            Optional<String> cell,
+            Optional<String> parent) {}
+
+    /**
+     * The cell of a graph.
+     *
+     * @param owner who created it
+     * @param destination the cell to which it is moving
+     * @param epoch grows with each attempt to move it
+     * @param route the URLs of the cell's nodes. Every other node forwards to them.
+     */
+    public record Placement(
+            String graph,
+            String name,
+            String owner,
+            String tenant,
+            String cell,
+            String tier,
+            Optional<String> parent,
+            @Constraint(oneOf = {"reserved", "active", "moving", "deleted"}) String state,
+            Optional<String> destination,
+            long epoch,
+            List<String> route) {}
+
+    /**
+     * Where a new graph would go.
+     *
+     * @param chosen absent if no cell can take it
+     */
+    @SchemaName("PlacementExplanation")
+    public record Explanation(Optional<String> chosen, List<Candidate> candidates) {}
+
+    /**
+     * A cell that was considered.
+     *
+     * @param load its graphs with the new one, divided by its slots and by the free part of its
+     *     disk. The lowest wins.
+     * @param refusal absent if it can take the graph
+     */
+    @SchemaName("PlacementCandidate")
+    public record Candidate(
+            String cell, long graphs, long freeBytes, double load, Optional<String> refusal) {}
+
+    /** What a drain or a rebalance would move. */
+    @SchemaName("FleetPlan")
+    public record Plan(List<Transfer> transfers) {}
+
+    /** So many graphs would move from one cell to another. */
+    public record Transfer(String source, String destination, long graphs) {}
+
+    /**
+     * A request to compare registry, cells and volumes.
+     *
+     * @param apply whether to make the proposed repairs, which change only the registry
+     */
+    public record Reconcile(Optional<Boolean> apply) {}
+
+    /**
+     * A page of placements. {@code next} is the position of the next page, empty on the last one.
+     */
+    public record PlacementPage(List<Placement> placements, Optional<String> next) {}
+}

@@ -1,0 +1,94 @@
+/** The cells of the fleet with their load, and the graphs that move between them. */
+import { useQuery } from "@tanstack/react-query";
+import type { Cell, Cells } from "../base/api";
+import { get } from "../base/data";
+import { count } from "../base/format";
+import { Button, Chip, Failure, Loaded } from "../base/parts";
+import { last } from "./automation";
+import { bytes, useAction } from "./data";
+import { DataTable } from "./table";
+
+/** No event announces a heartbeat. */
+const REFRESH_MS = 2000;
+
+const State = ({ of: { state, silent } }: { of: Cell }) => (
+    <Chip tone={silent ? "bad" : state === "ready" ? "good" : "warn"}>{silent ? `${state}, silent` : state}</Chip>
+);
+
+/** A node that runs alone shows nothing. */
+export function CellsView() {
+    const { busy, error, run } = useAction();
+    const fleet = useQuery({
+        queryKey: ["cells"],
+        queryFn: ({ signal }) => get<Cells>("/v1/cells", signal),
+        refetchInterval: ({ state }) => (state.data?.cells.length === 1 ? false : REFRESH_MS),
+    });
+    if (fleet.isPending || fleet.data?.cells.length === 1) {
+        return null;
+    }
+    const row = (cell: Cell) => {
+        const action = cell.state === "ready" ? "Cordon" : "Uncordon";
+        return {
+            key: cell.name,
+            cells: [
+                <code title={cell.members.map((each) => `${each.url} in ${each.zone}`).join(", ")}>{cell.name}</code>,
+                <State of={cell} />,
+                cell.tier,
+                count(cell.members.length),
+                count(cell.graphs),
+                `${bytes(cell.storedBytes)}, ${bytes(cell.freeBytes)} free`,
+                bytes(cell.memoryBytes),
+                last(cell.lastOperation),
+                cell.state !== "joining" && (
+                    <Button
+                        small
+                        disabled={busy}
+                        onClick={() => void run(`/v1/cells/${cell.name}/${action.toLowerCase()}`)}
+                    >
+                        {action}
+                    </Button>
+                ),
+            ],
+        };
+    };
+    return (
+        <>
+            <h2>Cells</h2>
+            {error && <Failure error={error} />}
+            <Loaded of={fleet} lines={3}>
+                {({ cells, moves }) => (
+                    <>
+                        <DataTable
+                            label="Cells"
+                            head={[
+                                "Cell",
+                                "State",
+                                "Tier",
+                                "Nodes",
+                                "Graphs",
+                                "Stored",
+                                "Memory",
+                                "Last operation",
+                                "",
+                            ]}
+                            rows={cells.map(row)}
+                        />
+                        <h2>Moves</h2>
+                        {moves.length === 0 ? (
+                            <p className="muted">No graph is moving.</p>
+                        ) : (
+                            <DataTable
+                                label="Moves"
+                                head={["Graph", "Tenant", "From", "To"]}
+                                rows={moves.map((each) => ({
+                                    key: each.graph,
+                                    cells: [each.name, each.tenant, each.cell, each.destination],
+                                }))}
+                            />
+                        )}
+                    </>
+                )}
+            </Loaded>
+        </>
+    );
+}

@@ -1,0 +1,477 @@
+package dev.hedgerow.server.cell;
+
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Schema;
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.FanOut;
+import dev.hedgerow.cells.Placement;
+import dev.hedgerow.cells.Topology;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.LocalRequests;
+import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.service.FleetUseCases;
+import dev.hedgerow.service.Principal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Asks several cells the same question, and merges their pages. A cell that does not answer is
+ * named in the page, or fails it.
+ */
+final class FleetLists {
+    private static final int PAGE_MAX = 1_000;
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private final RestContext context;
+    private final FleetUseCases fleet;
+    private final GraphProxy proxy;
+    private final LocalRequests json = new LocalRequests(List.of());
+    private final List<Route> routes;
+    private final Environment environment;
+
+    FleetLists(
+            RestContext context,
+            FleetUseCases fleet,
+            GraphProxy proxy,
+            List<Route> routes,
+            Environment environment) {
+        this.context = context;
+        this.fleet = fleet;
+        this.proxy = proxy;
+        this.routes = routes;
+        this.environment = environment;
+    }
+
+    private List<Integer> cells() {
+        return fleet.link().refresh().peers().stream()
+                .filter(peer -> !peer.members().isEmpty())
+                .map(Topology.Peer::number)
+                .toList();
+    }
+
+    private String name(int cell) {
+        return fleet.link()
+                .topology()
+                .peer(cell)
+                .map(Topology.Peer::name)
+                .orElse(Integer.toString(cell));
+    }
+
+    private <T> T ask(Visit visit, int cell, Class<T> type) {
+        return JsonMapper.shared().readValue(json.content(proxy.inCell(visit, cell)), type);
+    }
+
+    /** A mistake of the caller fails the list, whichever cell finds it. */
+    private <T> FanOut.Answers<Integer, T> gather(
+            Collection<Integer> cells, Function<Integer, T> question) {
+        var all = FanOut.ask(environment.threads(), cells, question);
+        all.failures().values().stream()
+                .filter(e -> !e.failure().kind().ours())
+                .findFirst()
+                .ifPresent(e -> {
+                    throw e;
+                });
+        return all;
+    }
+
+    private FanOut.Answers<Integer, JsonNode> pages(Visit visit, Collection<Integer> cells) {
+        return gather(cells, cell -> ask(visit, cell, JsonNode.class));
+    }
+
+    private <T> Map<Integer, T> requireAll(FanOut.Answers<Integer, T> all) {
+        if (all.failures().isEmpty()) {
+            return all.answers();
+        }
+        throw HedgerowException.of(
+                Failure.UNAVAILABLE,
+                "The answer would be incomplete without the cells %s. %s"
+                        .formatted(
+                                all.failures().keySet().stream().map(this::name).toList(),
+                                all.failures().values().iterator().next().getMessage()));
+    }
+
+    /** A list that is ordered by a field, and needs all cells. */
+    Reply complete(Visit visit, String field, String key) {
+        int limit =
+                Set.of("queries", "webhooks").contains(field)
+                        ? Integer.MAX_VALUE
+                        : RestContext.limit(visit.call());
+        return Reply.ok(
+                merge(
+                        requireAll(pages(visit, cells())).values(),
+                        field,
+                        key,
+                        Comparator.naturalOrder(),
+                        limit));
+    }
+
+    /** A list that is ordered by id. */
+    Reply partial(Visit visit, String field) {
+        return partial(visit, pages(visit, cells()), field, Comparator.naturalOrder());
+    }
+
+    private Reply partial(
+            Visit visit,
+            FanOut.Answers<Integer, JsonNode> pages,
+            String field,
+            Comparator<String> order) {
+        Map<String, Object> page =
+                merge(
+                        pages.answers().values(),
+                        field,
+                        "id",
+                        order,
+                        RestContext.limit(visit.call()));
+        if (!pages.failures().isEmpty()) {
+            page.put("silentCells", pages.failures().keySet().stream().map(this::name).toList());
+        }
+        return Reply.ok(page);
+    }
+
+    /**
+     * The result ends where the first page ends that has a successor, because that cell may have
+     * more from there.
+     */
+    private static Map<String, Object> merge(
+            Collection<JsonNode> pages,
+            String field,
+            String key,
+            Comparator<String> order,
+            int limit) {
+        Function<JsonNode, String> position = item -> item.path(key).asString();
+        Optional<String> end =
+                pages.stream()
+                        .flatMap(page -> page.path("next").stringValueOpt().stream())
+                        .min(order);
+        List<JsonNode> items =
+                pages.stream()
+                        .flatMap(page -> page.path(field).valueStream())
+                        .filter(item ->
+                                end.isEmpty()
+                                        || order.compare(position.apply(item), end.get()) <= 0)
+                        .sorted(Comparator.comparing(position, order))
+                        .toList();
+        var page = new LinkedHashMap<String, Object>();
+        page.put(field, items.subList(0, Math.min(limit, items.size())));
+        (items.size() > limit ? Optional.of(position.apply(items.get(limit - 1))) : end)
+                .ifPresent(next -> page.put("next", next));
+        return page;
+    }
+
+    /**
+     * Ended operations stay in the cell that ran them. "Nothing is in flight" is never said without
+     * a cell that could know better.
+     */
+    Reply operations(Visit visit) {
+        Call call = visit.call();
+        if (call.given("table").isPresent()) {
+            return visit.here();
+        }
+        boolean isInFlight = call.query("state").equals(Optional.of("in-flight"));
+        Collection<Integer> cells =
+                call.query("graph")
+                        .filter(_ -> isInFlight)
+                        .map(graph -> fleet.placement(visit.principal(), graph))
+                        .map(row ->
+                                Stream.of(
+                                                Cell.CONTROL,
+                                                row.cell(),
+                                                row.destination().orElse(row.cell()))
+                                        .distinct()
+                                        .toList())
+                        .orElseGet(this::cells);
+        var pages = pages(visit, cells);
+        if (isInFlight) {
+            var _ = requireAll(pages);
+        }
+        return partial(visit, pages, "operations", Comparator.reverseOrder());
+    }
+
+    Reply events(Visit visit) {
+        if (visit.call().given("graph").isEmpty()) {
+            return operationEvents(visit);
+        }
+        Principal principal = context.caller(visit.call());
+        return GraphEvents.merge(
+                visit.call(),
+                environment.threads(),
+                graph -> fleet.id(principal, graph),
+                (graph, position) ->
+                        proxy.atOwner(
+                                get(
+                                        visit,
+                                        "/v1/events",
+                                        Map.of("graph", graph),
+                                        Map.of("last-event-id", position.orElse(""))),
+                                graph));
+    }
+
+    /** No watch spans cells, so this polls. */
+    private Reply operationEvents(Visit visit) {
+        var _ = context.caller(visit.call().allowQueryParameters("graph"));
+        Visit list = get(visit, "/v1/operations", Map.of("limit", "50"));
+        return Reply.events(events -> {
+            Set<JsonNode> sent = Set.of();
+            while (events.open()) {
+                var now =
+                        new LinkedHashSet<>(
+                                JsonMapper.shared()
+                                        .readTree(json.content(operations(list)))
+                                        .path("operations")
+                                        .values());
+                for (JsonNode operation : now) {
+                    if (!sent.contains(operation)) {
+                        events.send("operation", operation);
+                    }
+                }
+                sent = now;
+                events.beat();
+                environment.clock().sleep(POLL);
+            }
+        });
+    }
+
+    private Visit get(Visit visit, String path, Map<String, String> query) {
+        return get(visit, path, query, Map.of());
+    }
+
+    private Visit get(
+            Visit visit, String path, Map<String, String> query, Map<String, String> more) {
+        var headers = new HashMap<>(more);
+        headers.put("authorization", "Bearer " + visit.secret());
+
+        return new Visit(
+                route(path),
+                json.get(path, Map.of(), query, headers),
+                visit.principal(),
+                visit.secret(),
+                visit.hops());
+    }
+
+    /** The registry says which graphs there are, and their cells how they are. */
+    Reply graphs(Visit visit) {
+        Call call = visit.call().allowQueryParameters("match", "limit", "after", "sort");
+        var _ = context.caller(call);
+        if (!call.given("sort").orElse("name").equals("name")) {
+            return ranked(visit);
+        }
+        int limit = RestContext.limit(call);
+        List<Placement> rows =
+                fleet.graphs(
+                        visit.principal(),
+                        call.given("match").orElse("*"),
+                        call.query("after"),
+                        limit);
+        List<Integer> cells = cellsOf(rows).distinct().toList();
+        var seen = new HashMap<String, Graph>();
+        gather(cells, cell -> ask(visit, cell, Graph.Page.class))
+                .answers()
+                .values()
+                .forEach(page -> page.graphs().forEach(graph -> seen.put(graph.id(), graph)));
+        List<Graph.Offline> offline =
+                rows.stream()
+                        .filter(row -> !seen.containsKey(row.graph().value()))
+                        .map(row ->
+                                new Graph.Offline(
+                                        row.graph().value(), row.name(), name(row.cell())))
+                        .toList();
+        return Reply.ok(
+                new Graph.Page(
+                        rows.stream()
+                                .flatMap(row -> Stream.ofNullable(seen.get(row.graph().value())))
+                                .toList(),
+                        rows.size() == limit
+                                ? Optional.of(rows.getLast().name())
+                                : Optional.empty(),
+                        Optional.of(offline).filter(some -> !some.isEmpty()),
+                        Optional.empty()));
+    }
+
+    private Reply ranked(Visit visit) {
+        Call call = visit.call();
+        int limit = RestContext.limit(call);
+        int from = call.intParameter("after", 0, Integer.MAX_VALUE - limit - 1, 0);
+        var tops = gather(cells(), cell -> top(visit, cell, from + limit + 1));
+        List<Graph> page =
+                tops.answers().values().stream()
+                        .flatMap(List::stream)
+                        .sorted(order(call.given("sort").orElseThrow()))
+                        .skip(from)
+                        .limit(limit + 1L)
+                        .toList();
+        return Reply.ok(
+                new Graph.Page(
+                        page.stream().limit(limit).toList(),
+                        page.size() > limit
+                                ? Optional.of(Integer.toString(from + limit))
+                                : Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(tops.failures().keySet().stream().map(this::name).toList())
+                                .filter(some -> !some.isEmpty())));
+    }
+
+    private List<Graph> top(Visit visit, int cell, int count) {
+        Call call = visit.call();
+        var graphs = new ArrayList<Graph>();
+        for (Optional<String> next = Optional.of("0");
+                next.isPresent() && graphs.size() < count; ) {
+            var query =
+                    Map.of(
+                            "sort",
+                            call.given("sort").orElseThrow(),
+                            "match",
+                            call.given("match").orElse("*"),
+                            "after",
+                            next.get(),
+                            "limit",
+                            Integer.toString(Math.min(PAGE_MAX, count - graphs.size())));
+            Graph.Page page = ask(get(visit, "/v1/graphs", query), cell, Graph.Page.class);
+            graphs.addAll(page.graphs());
+            next = page.next();
+        }
+        return graphs;
+    }
+
+    private static Comparator<Graph> order(String word) {
+        Comparator<Graph> behind =
+                Comparator.comparingLong(
+                        graph -> graph.freshness().map(each -> each.lagMs()).orElse(0L));
+        Comparator<Graph> failed =
+                Comparator.comparing(graph ->
+                        graph.lastOperation()
+                                .filter(last -> last.state().equals("failed"))
+                                .isPresent());
+        Comparator<Graph> size =
+                Comparator.comparingLong(
+                        graph -> graph.counts().values().stream().mapToLong(Long::longValue).sum());
+        Comparator<Graph> first =
+                switch (word) {
+                    case "attention" -> failed.thenComparing(behind);
+                    case "behind" -> behind;
+                    default -> size;
+                };
+        return first.reversed().thenComparing(Graph::name);
+    }
+
+    Reply schemaPlans(Visit visit) {
+        Schema.ChangeGraphs body =
+                visit.call().allowQueryParameters().body(Schema.ChangeGraphs.class);
+        List<Integer> cells =
+                Stream.concat(
+                                Stream.of(fleet.link().self()),
+                                cellsOf(
+                                        fleet.graphs(
+                                                visit.principal(),
+                                                body.graphs(),
+                                                body.after(),
+                                                Integer.MAX_VALUE)))
+                        .distinct()
+                        .toList();
+        Collection<Schema.GraphPlans> pages =
+                requireAll(gather(cells, cell -> ask(visit, cell, Schema.GraphPlans.class)))
+                        .values();
+        Optional<String> end =
+                pages.stream().flatMap(page -> page.next().stream()).min(Comparator.naturalOrder());
+        var plans = new TreeMap<String, Schema.GraphPlan>();
+        pages.forEach(page ->
+                page.plans()
+                        .forEach(plan -> plan.graphs().forEach(graph -> plans.put(graph, plan))));
+        var groups = new Schema.GraphPlans.Groups();
+        end.map(last -> plans.headMap(last, true))
+                .orElse(plans)
+                .forEach((graph, plan) ->
+                        groups.add(
+                                new Schema.GraphPlan(
+                                        plan.steps(),
+                                        plan.refusals(),
+                                        plan.brokenQueries(),
+                                        List.of(graph))));
+        return Reply.ok(new Schema.GraphPlans(groups.plans(), end));
+    }
+
+    /** The answer of the cell that has the object of a call. */
+    Reply wherever(Visit visit) {
+        visit.call().requireNoFields();
+        var all =
+                FanOut.ask(
+                        environment.threads(),
+                        cells(),
+                        cell -> {
+                            Reply reply = proxy.inCell(visit, cell);
+                            return new Reply.Bytes(
+                                    reply.status(),
+                                    json.content(reply),
+                                    "application/json",
+                                    Map.of());
+                        });
+        return all.answers().values().stream()
+                .findFirst()
+                .orElseThrow(() ->
+                        Collections.min(
+                                all.failures().values(),
+                                Comparator.comparing(
+                                        e -> e.failure().kind() == Failure.Kind.NOT_FOUND)));
+    }
+
+    Set<Integer> holdersOfWebhook(Visit visit, String name) {
+        Map<Integer, JsonNode> pages =
+                requireAll(pages(get(visit, "/v1/webhooks", Map.of()), cells()));
+        pages.values()
+                .removeIf(page ->
+                        page.path("webhooks")
+                                .valueStream()
+                                .noneMatch(each -> each.path("name").asString().equals(name)));
+        return pages.keySet();
+    }
+
+    private Route route(String path) {
+        return routes.stream()
+                .filter(each -> each.method().equals("GET") && each.path().equals(path))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** A graph as its owner shows it. */
+    Reply show(Visit visit, String id, int status) {
+        Call call =
+                json.get(
+                        "/v1/graphs/" + id,
+                        Map.of("graph", id),
+                        Map.of(),
+                        Map.of("authorization", "Bearer " + visit.secret()));
+        Reply reply =
+                proxy.atOwner(
+                        new Visit(
+                                route("/v1/graphs/{graph}"),
+                                call,
+                                visit.principal(),
+                                visit.secret(),
+                                0),
+                        id);
+        return new Reply.Bytes(status, json.content(reply), "application/json", Map.of());
+    }
+
+    private static Stream<Integer> cellsOf(List<Placement> rows) {
+        return rows.stream()
+                .flatMap(row -> Stream.concat(Stream.of(row.cell()), row.destination().stream()));
+    }
+}

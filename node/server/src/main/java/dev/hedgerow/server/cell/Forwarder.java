@@ -1,0 +1,200 @@
+package dev.hedgerow.server.cell;
+
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.Router;
+import dev.hedgerow.cells.Topology;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.Problems;
+import dev.hedgerow.server.http.Reply;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Set;
+
+/** Sends a call unchanged to another cell, with the token of its caller. */
+final class Forwarder {
+    /** The number of cells that have passed the request on. */
+    static final String HOPS = "hedgerow-hops";
+
+    /** The graph that the sender expects. Without it, the receiver answers itself. */
+    static final String GRAPH = "hedgerow-graph";
+
+    /**
+     * In a response between cells: the number of the cell that has answered, and the id of the
+     * graph.
+     */
+    static final String OWNER = "hedgerow-owner";
+
+    private static final int SMALL = 64 << 10;
+    private static final int FIRST_FAILURE = 400;
+
+    /** Headers of one connection (RFC 9110, 7.6.1), and those that each node sets itself. */
+    private static final Set<String> OWN =
+            Set.of(
+                    "connection",
+                    "keep-alive",
+                    "te",
+                    "trailer",
+                    "transfer-encoding",
+                    "upgrade",
+                    "http2-settings",
+                    "proxy-authorization",
+                    "host",
+                    "expect",
+                    "content-length",
+                    "date",
+                    "cookie",
+                    "authorization",
+                    HOPS,
+                    GRAPH,
+                    CellClient.TICKET);
+
+    /** Refusals before a node has begun a request. */
+    private static final Set<Failure> NOT_BEGUN = Set.of(Failure.SHUTTING_DOWN, Failure.NOT_READY);
+
+    private final CellLink link;
+    private final CellClient client;
+    private final MeterRegistry meters;
+
+    Forwarder(CellLink link, CellClient client, MeterRegistry meters) {
+        this.link = link;
+        this.client = client;
+        this.meters = meters;
+    }
+
+    /**
+     * @throws HedgerowException MOVED; UNAVAILABLE; OUTCOME_UNKNOWN for a write whose answer is
+     *     lost
+     */
+    Reply forward(Visit visit, Router.Hop hop) {
+        Counter.builder("hedgerow.forwarded.requests")
+                .description("Requests that this node has sent on to another cell")
+                .tag("cell", link.peer(hop.cell()).name())
+                .register(meters)
+                .increment();
+        // once an answer is lost, no later failure may say that nothing was written
+        var lost = new ArrayList<HedgerowException>();
+        try {
+            Reply reply =
+                    link.onAnyMember(
+                            hop.cell(),
+                            (peer, member) -> {
+                                try {
+                                    return forward(visit, hop, peer, member);
+                                } catch (HedgerowException e) {
+                                    if (e.failure() != Failure.OUTCOME_UNKNOWN
+                                            || visit.call().key().isEmpty()) {
+                                        throw e;
+                                    }
+                                    lost.add(e);
+                                    throw HedgerowException.causedBy(
+                                            e, Failure.UNAVAILABLE, "the answer is lost");
+                                }
+                            });
+            if (lost.isEmpty()
+                    || !(reply instanceof Reply.Bytes small)
+                    || small.status() < FIRST_FAILURE) {
+                return reply;
+            }
+        } catch (HedgerowException e) {
+            if (lost.isEmpty()) {
+                throw e;
+            }
+        }
+        throw lost.getFirst();
+    }
+
+    private Reply forward(Visit visit, Router.Hop hop, Topology.Peer peer, Cell.Member member) {
+        Call call = visit.call();
+        if (call.isConsumed()) {
+            throw HedgerowException.of(Failure.UNAVAILABLE, "the upload must be sent again");
+        }
+        boolean isRead = visit.route().method().equals("GET");
+        boolean canRepeat = isRead || call.key().isPresent();
+        HttpRequest.Builder request = request(visit, hop, member);
+        CellClient.Exchange exchange = client.open(peer, member, visit.principal().tenant());
+        boolean isRelayed = false;
+        try {
+            HttpResponse<InputStream> response = exchange.send(request, isRead);
+            var headers = new LinkedHashMap<String, String>();
+            response.headers()
+                    .map()
+                    .forEach((name, values) ->
+                            headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
+            headers.keySet().removeAll(OWN);
+            String type = headers.getOrDefault("content-type", "application/json");
+            if (response.headers().firstValueAsLong("content-length").orElse(Long.MAX_VALUE)
+                    > SMALL) {
+                isRelayed = true;
+                return new Reply.Relay(
+                        response.statusCode(), type, response.body(), exchange::close, headers);
+            }
+            byte[] body = response.body().readAllBytes();
+            if (response.statusCode() == Problems.status(Failure.MOVED)) {
+                throwIfOfTheRoute(
+                        hop, Problems.parse(body), canRepeat && peer.members().size() > 1);
+            }
+            return new Reply.Bytes(response.statusCode(), body, type, headers);
+        } catch (IOException e) {
+            throw client.failed(member, e, isRead);
+        } finally {
+            if (!isRelayed) {
+                exchange.close();
+            }
+        }
+    }
+
+    private static void throwIfOfTheRoute(
+            Router.Hop hop, HedgerowException problem, boolean hasAnotherMember) {
+        if (problem.failure() == Failure.MOVED
+                || problem.failure() == Failure.OUTCOME_UNKNOWN
+                || (hop.graph().isPresent()
+                        && problem.context().containsKey(CellLink.UNREACHABLE))) {
+            throw problem;
+        }
+        if (hasAnotherMember && NOT_BEGUN.contains(problem.failure())) {
+            throw HedgerowException.of(Failure.UNAVAILABLE, String.valueOf(problem.getMessage()));
+        }
+    }
+
+    private static HttpRequest.Builder request(Visit visit, Router.Hop hop, Cell.Member member) {
+        Call call = visit.call();
+        try {
+            HttpRequest.Builder request =
+                    HttpRequest.newBuilder(URI.create(member.url() + call.target()))
+                            .method(visit.route().method(), body(visit));
+            call.headers()
+                    .forEach((name, value) -> {
+                        if (!OWN.contains(name)) {
+                            request.header(name, value);
+                        }
+                    });
+            call.key().ifPresent(key -> request.setHeader("idempotency-key", key));
+            hop.graph().ifPresent(graph -> request.header(GRAPH, graph.value()));
+            return request.header("authorization", "Bearer " + visit.secret())
+                    .header(HOPS, Integer.toString(visit.hops() + 1));
+        } catch (IllegalArgumentException e) {
+            throw Call.invalid("The request cannot be forwarded: " + e.getMessage());
+        }
+    }
+
+    private static HttpRequest.BodyPublisher body(Visit visit) {
+        Call call = visit.call();
+        if (!call.hasBody()) {
+            return HttpRequest.BodyPublishers.noBody();
+        }
+        return visit.route().isUpload()
+                ? HttpRequest.BodyPublishers.ofInputStream(call::stream)
+                : HttpRequest.BodyPublishers.ofByteArray(call.bytes());
+    }
+}

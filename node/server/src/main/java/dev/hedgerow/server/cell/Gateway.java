@@ -1,0 +1,105 @@
+package dev.hedgerow.server.cell;
+
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.service.FleetUseCases;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands in front of the REST routes of a node. While its fleet has one cell, it adds nothing to a
+ * request that succeeds.
+ */
+public final class Gateway {
+    private static final int JOIN_BYTES_MAX = 1 << 10;
+    private static final Set<Failure> MAYBE_ELSEWHERE =
+            Set.of(Failure.GRAPH_NOT_FOUND, Failure.OPERATION_NOT_FOUND, Failure.MOVED);
+    private final RestContext context;
+    private final Environment environment;
+    private final List<Route> local;
+    private volatile @Nullable Dispatcher dispatcher;
+
+    public Gateway(RestContext context, Environment environment) {
+        this.context = context;
+        this.environment = environment;
+        this.local = context.routes();
+    }
+
+    /** Must be called before the context opens. */
+    public void open(FleetUseCases fleet, CellClient client, MeterRegistry meters) {
+        var proxy =
+                new GraphProxy(
+                        fleet, new Forwarder(fleet.link(), client, meters), new Ids(environment));
+        dispatcher =
+                new Dispatcher(
+                        fleet, proxy, new FleetLists(context, fleet, proxy, local, environment));
+    }
+
+    /** The REST API of the whole fleet. */
+    public List<Route> routes() {
+        return local.stream()
+                .map(route ->
+                        Dispatcher.isOfNode(route)
+                                ? route
+                                : route.with(call -> handle(route, call)))
+                .toList();
+    }
+
+    /** The calls between cells, which are no part of the API. */
+    public Route link() {
+        return Route.post(
+                CellClient.RPC_PATH + "{method}",
+                call -> {
+                    String method = call.parameter("method");
+                    int max = method.equals(CellLink.JOIN) ? JOIN_BYTES_MAX : CellLink.BYTES_MAX;
+                    byte[] answer =
+                            context.useCases()
+                                    .fleet()
+                                    .link()
+                                    .receive(
+                                            call.header(CellClient.TICKET).orElse(""),
+                                            method,
+                                            () -> call.binary(max));
+                    return new Reply.Bytes(200, answer, "application/octet-stream", Map.of());
+                });
+    }
+
+    private Reply handle(Route route, Call call) {
+        CellLink link = context.useCases().fleet().link();
+        if (!link.topology().isDistributed()) {
+            try {
+                return route.handler().handle(call);
+            } catch (HedgerowException e) {
+                // another member can have added the first cell since the last heartbeat
+                if (!MAYBE_ELSEWHERE.contains(e.failure())
+                        || call.isConsumed()
+                        || !link.refresh().isDistributed()) {
+                    throw e;
+                }
+            }
+        }
+        Optional<String> ticket = call.header(CellClient.TICKET);
+        ticket.ifPresent(link::authenticate);
+        if (ticket.isPresent() && call.header(Forwarder.GRAPH).isEmpty()) {
+            return route.handler().handle(call);
+        }
+        int hops =
+                ticket.flatMap(_ -> call.header(Forwarder.HOPS)).map(Integer::parseInt).orElse(0);
+        return Objects.requireNonNull(dispatcher)
+                .dispatch(
+                        new Visit(
+                                route, call, context.anyCaller(call), context.secret(call), hops));
+    }
+}

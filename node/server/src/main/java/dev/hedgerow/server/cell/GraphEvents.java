@@ -1,0 +1,136 @@
+package dev.hedgerow.server.cell;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Threads;
+import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.EventSink;
+import dev.hedgerow.server.http.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * One stream with the events of graphs in any cells. Timestamps of two cells cannot be compared, so
+ * its position has one for each graph: {@code NAME=POSITION,…}. It ends with the first of its
+ * parts, and the client continues from that position.
+ */
+final class GraphEvents {
+    private static final int GRAPHS_MAX = 20;
+    private final EventSink client;
+    private final Map<String, String> positions;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final CompletableFuture<Optional<RuntimeException>> end = new CompletableFuture<>();
+
+    private GraphEvents(EventSink client, Map<String, String> positions) {
+        this.client = client;
+        this.positions = positions;
+    }
+
+    /**
+     * @param part the stream of one graph from a position
+     */
+    static Reply merge(
+            Call call,
+            Threads threads,
+            Consumer<String> check,
+            BiFunction<String, Optional<String>, Reply> part) {
+        List<String> graphs =
+                List.of(
+                        call.allowQueryParameters("graph")
+                                .given("graph")
+                                .orElseThrow()
+                                .split(",", -1));
+        if (graphs.size() > GRAPHS_MAX) {
+            throw Call.invalid("One stream watches at most %d graphs".formatted(GRAPHS_MAX));
+        }
+        graphs.forEach(check);
+        var positions = new ConcurrentSkipListMap<String, String>();
+        for (String entry : call.header("last-event-id").orElse("").split(",", -1)) {
+            String[] halves = entry.split("=", 2);
+            if (halves.length == 2 && graphs.contains(halves[0])) {
+                positions.put(halves[0], halves[1]);
+            }
+        }
+        return Reply.events(client -> {
+            var all = new GraphEvents(client, positions);
+            graphs.stream()
+                    .distinct()
+                    .forEach(graph -> threads.start("events", () -> all.follow(graph, part)));
+            all.end
+                    .join()
+                    .ifPresent(failure -> {
+                        throw failure;
+                    });
+        });
+    }
+
+    private void follow(String graph, BiFunction<String, Optional<String>, Reply> part) {
+        Optional<RuntimeException> failure = Optional.empty();
+        try {
+            StreamRetry.copy(
+                    part.apply(graph, Optional.ofNullable(positions.get(graph))), new Part(graph));
+        } catch (RuntimeException e) {
+            failure = Optional.of(e);
+        } finally {
+            lock.lock();
+            try {
+                end.complete(failure);
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    private final class Part implements EventSink {
+        private final String graph;
+
+        Part(String graph) {
+            this.graph = graph;
+        }
+
+        private void write(Runnable write) {
+            lock.lock();
+            try {
+                if (end.isDone()) {
+                    throw HedgerowException.of(Failure.CANCELLED);
+                }
+                write.run();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        @Override
+        public void send(String name, Object value) {
+            write(() -> client.send(name, value));
+        }
+
+        @Override
+        public void position(String id) {
+            write(() -> {
+                positions.put(graph, id);
+                client.position(
+                        positions.entrySet().stream()
+                                .map(Object::toString)
+                                .collect(Collectors.joining(",")));
+            });
+        }
+
+        @Override
+        public void beat() {
+            write(client::beat);
+        }
+
+        @Override
+        public boolean open() {
+            return !end.isDone() && client.open();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.hedgerow.server.cell;
+
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Volume;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.machines.Disk;
+import dev.hedgerow.machines.Inventory;
+import dev.hedgerow.machines.Machine;
+import dev.hedgerow.machines.Machines.Change;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.ResponseFormats;
+import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.Principal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** REST routes for the machines and volumes of the provider. */
+public record ProviderRoutes(RestContext context) {
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/provider", this::show),
+                Route.post("/v1/provider/operations", this::start));
+    }
+
+    private Reply show(Call call) {
+        Principal principal = context.caller(call.allowQueryParameters());
+        Inventory all = context.useCases().cluster().inventory(principal);
+        return Reply.ok(
+                new Volume.Provider(
+                        all.provider(),
+                        all.machines().stream().map(each -> view(principal, all, each)).toList(),
+                        all.disks().stream().map(each -> view(principal, all, each)).toList(),
+                        all.problems()));
+    }
+
+    private Volume.Machine view(Principal principal, Inventory all, Machine machine) {
+        return new Volume.Machine(
+                machine.id().value(),
+                machine.handle(),
+                machine.zone(),
+                all.state(machine),
+                all.disksOf(machine.id()).stream().map(each -> each.id().value()).toList(),
+                last(principal, "instance", machine.id().value()));
+    }
+
+    private Volume.Disk view(Principal principal, Inventory all, Disk disk) {
+        List<Volume.Snapshot> snapshots =
+                all.snapshots().stream()
+                        .filter(each -> each.volume().equals(disk.id()))
+                        .map(each ->
+                                new Volume.Snapshot(
+                                        each.name(),
+                                        each.handle(),
+                                        each.state(),
+                                        ResponseFormats.time(each.created())))
+                        .toList();
+        return new Volume.Disk(
+                disk.id().value(),
+                disk.handle(),
+                disk.zone(),
+                disk.gibibytes(),
+                disk.epoch(),
+                disk.holder().map(InstanceId::value),
+                all.cellOf(disk.id()).map(status -> status.cell().name()),
+                snapshots,
+                last(principal, "volume", disk.id().value()));
+    }
+
+    private Optional<Operation> last(Principal principal, String kind, String id) {
+        return context.useCases()
+                .cluster()
+                .lastOperation(principal, Target.shared(kind, id))
+                .map(OperationViews::withoutSteps);
+    }
+
+    private Reply start(Call call) {
+        Principal principal =
+                context.caller(
+                        call.allowQueryParameters(),
+                        AccessLevel.ADMINISTER,
+                        "change instances and volumes");
+        OperationId id =
+                context.useCases()
+                        .cluster()
+                        .start(principal, change(call.body(Volume.ProviderTask.class)), call.key());
+        return Reply.json(
+                202, OperationViews.seen(context.useCases().operations().show(principal, id)));
+    }
+
+    private static Change change(Volume.ProviderTask task) {
+        String target = task.target();
+        return switch (task.kind()) {
+            case "replace-instance" ->
+                    new Change.Replace(
+                            new InstanceId(target),
+                            only(task, "spare", task.spare()).map(InstanceId::new));
+            case "create-volume" ->
+                    new Change.Create(
+                            new InstanceId(target), required(task, "gibibytes", task.gibibytes()));
+            case "grow-volume" ->
+                    new Change.Grow(
+                            new VolumeId(target), required(task, "gibibytes", task.gibibytes()));
+            case "snapshot-volume" ->
+                    new Change.Snapshot(
+                            new VolumeId(target), required(task, "snapshot", task.snapshot()));
+            case "delete-snapshot" ->
+                    new Change.DeleteSnapshot(
+                            new VolumeId(target), required(task, "snapshot", task.snapshot()));
+            default ->
+                    throw Call.invalid(
+                            "'%.64s' is not a kind: expected replace-instance, create-volume, grow-volume, snapshot-volume or delete-snapshot"
+                                    .formatted(task.kind()));
+        };
+    }
+
+    private static <T> Optional<T> only(Volume.ProviderTask task, String name, Optional<T> field) {
+        if (Stream.of(task.spare(), task.gibibytes(), task.snapshot())
+                        .filter(Optional::isPresent)
+                        .count()
+                > field.stream().count()) {
+            throw Call.invalid("%s takes only 'target' and '%s'".formatted(task.kind(), name));
+        }
+        return field;
+    }
+
+    private static <T> T required(Volume.ProviderTask task, String name, Optional<T> field) {
+        return only(task, name, field)
+                .orElseThrow(() -> Call.invalid("%s needs '%s'".formatted(task.kind(), name)));
+    }
+}

@@ -1,0 +1,70 @@
+package dev.hedgerow.server.node;
+
+import dev.hedgerow.machines.Provider;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The part of a node in a fleet.
+ *
+ * @param token with which a new node becomes a cell
+ * @param host by which other cells reach it; empty for the address that it listens on
+ * @param grace for which it accepts cached tokens without the control cell
+ * @param authority of its {@code tls-certificate}; empty for a public one
+ */
+public record CellOptions(
+        Optional<String> token,
+        String zone,
+        Optional<String> host,
+        Duration grace,
+        Optional<Path> authority,
+        Optional<Provider> provider,
+        boolean isOnVolume) {
+    private static final int GRACE_SECONDS_MIN = 10;
+    private static final int GRACE_SECONDS_MAX = 86_400;
+
+    static CellOptions read(ConfigurationReader reader) {
+        Function<NodeOption, Optional<String>> given =
+                option -> Optional.of(reader.text(option)).filter(_ -> reader.isSet(option));
+        if (reader.isSet(NodeOption.TLS_AUTHORITY) && !reader.isSet(NodeOption.TLS_CERTIFICATE)) {
+            reader.reject(
+                    NodeOption.TLS_AUTHORITY, "is only for --tls-certificate", "leave it out");
+        }
+        if (!reader.text(NodeOption.ZONE).matches("[a-z0-9][a-z0-9._-]{0,62}")) {
+            reader.reject(
+                    NodeOption.ZONE,
+                    "is not the name of a zone",
+                    "use 1 to 63 of a-z, 0-9, '.', '_' and '-'");
+        }
+        if (!reader.text(NodeOption.ADVERTISE).matches("[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+]")) {
+            reader.reject(
+                    NodeOption.ADVERTISE,
+                    "is not a host",
+                    "give a name or an address, without scheme and port");
+        }
+        return new CellOptions(
+                given.apply(NodeOption.CELL_TOKEN),
+                reader.text(NodeOption.ZONE),
+                given.apply(NodeOption.ADVERTISE),
+                Duration.ofSeconds(
+                        reader.number(
+                                NodeOption.REGISTRY_GRACE, GRACE_SECONDS_MIN, GRACE_SECONDS_MAX)),
+                given.apply(NodeOption.TLS_AUTHORITY)
+                        .map(file -> reader.directory(NodeOption.TLS_AUTHORITY, file)),
+                VolumeStart.provider(reader),
+                reader.isSet(NodeOption.ON_VOLUME));
+    }
+
+    /** {@code HOST:PORT} for other cells, from that at which the node listens. */
+    String advertised(String address) {
+        return host.map(name -> name + address.substring(address.lastIndexOf(':'))).orElse(address);
+    }
+
+    /** Without the token, so that it is in no message or log. */
+    @Override
+    public String toString() {
+        return "CellOptions[%s]".formatted(zone);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.hedgerow.server.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** A control cell and further cells of one node each, in this process. */
+final class LiveFleet implements AutoCloseable {
+    private final Path folder;
+    private final List<String> flags;
+    private final Map<String, LiveServer> running = new LinkedHashMap<>();
+
+    LiveFleet(Path folder, String... cells) throws IOException {
+        this(folder, List.of(), cells);
+    }
+
+    /**
+     * @param flags of every node; each further cell is in the zone of its name
+     */
+    LiveFleet(Path folder, List<String> flags, String... cells) throws IOException {
+        this.folder = folder;
+        this.flags = flags;
+        start("control");
+        for (String cell : cells) {
+            add(cell, "standard");
+        }
+    }
+
+    void add(String cell, String tier) throws IOException {
+        var all = new ArrayList<>(flags);
+        all.addAll(
+                control()
+                        .invited(
+                                folder.resolve(cell),
+                                Map.of("name", cell, "tier", tier),
+                                "--zone",
+                                cell));
+        running.put(cell, LiveServer.withFlags(folder.resolve(cell), all));
+    }
+
+    LiveServer control() {
+        return cell("control");
+    }
+
+    LiveServer cell(String name) {
+        return Objects.requireNonNull(running.get(name));
+    }
+
+    List<LiveServer> all() {
+        return List.copyOf(running.values());
+    }
+
+    void stop(String cell) {
+        cell(cell).close();
+        running.remove(cell);
+    }
+
+    /** On another port than before. */
+    void start(String cell) throws IOException {
+        running.put(cell, LiveServer.withFlags(folder.resolve(cell), flags));
+    }
+
+    LiveServer.Answer create(String graph, Map<String, String> placement) {
+        return control()
+                .post(
+                        "/v1/graphs",
+                        Map.of("name", graph, "schema", LiveServer.TOWNS, "placement", placement));
+    }
+
+    /** Creates a graph with one town, which has its name. Returns its id. */
+    String create(String graph, String cell) {
+        var made = create(graph, Map.of("cell", cell));
+        assertThat(made.status()).as(made.body()).isEqualTo(201);
+        assertThat(query(control(), graph, "CREATE (:Town {code: '%s'})".formatted(graph)).status())
+                .isEqualTo(200);
+        return made.text("id");
+    }
+
+    String cellOf(String graph) {
+        return control().get("/v1/placements/" + graph.replace("/", "%2F")).text("cell");
+    }
+
+    static LiveServer.Answer query(LiveServer node, String graph, String cypher) {
+        return node.post(
+                "/v1/graphs/%s/query".formatted(graph.replace("/", "%2F")),
+                Map.of("cypher", cypher));
+    }
+
+    /** The codes of its towns, or the code of the failure. */
+    static String towns(LiveServer node, String graph) {
+        var answer = query(node, graph, "MATCH (t:Town) RETURN t.code ORDER BY t.code");
+        return answer.status() != 200
+                ? answer.code()
+                : answer.json()
+                        .get("rows")
+                        .valueStream()
+                        .map(row -> row.get(0).asString())
+                        .collect(Collectors.joining(" "));
+    }
+
+    @Override
+    public void close() {
+        all().reversed().forEach(LiveServer::close);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.hedgerow.cluster.upkeep;
+
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.RatisGroups;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Replaces the key with which this node proves itself to the other members.
+ *
+ * <p>Certificates have a generation instead of an expiry, so neither a wrong clock nor a long stop
+ * locks a member out. A node stores and uses its new certificate before it publishes the
+ * generation. Members refuse only older ones, so one that is behind accepts the new certificate
+ * too.
+ */
+public final class KeyRotation {
+    /** The first element of the rows, which a new cluster deletes. */
+    public static final String KEY = "key";
+
+    private static final Duration AGE_MAX = Duration.ofDays(30);
+    private static final String SERVICE = "rotate-key";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final Store store;
+    private final RatisGroups groups;
+    private final Holder holder;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The files with this node's key. */
+    public interface Holder {
+
+        Instant issued();
+
+        /** Durably replaces the key by a new one of the next generation. */
+        NodeCertificate renew();
+    }
+
+    KeyRotation(Store store, RatisGroups groups, Holder holder) {
+        this.store = store;
+        this.groups = groups;
+        this.holder = holder;
+    }
+
+    void serve() {
+        groups.transport()
+                .serve(
+                        SERVICE,
+                        (_, request) -> {
+                            advanceTo(Tuple.decode(request).number(0));
+                            return new byte[0];
+                        });
+    }
+
+    /** Gives a member a new key, and returns its generation. */
+    public long rotate(InstanceId member) {
+        // the rotation closes the connection of this request, which is then sent again
+        long next = store.transact(tx -> published(tx, member)) + 1;
+        var _ = groups.transport().request(member, SERVICE, Tuple.of(next).encode(), TIMEOUT);
+        return next;
+    }
+
+    private static long published(Reader reader, InstanceId member) {
+        return reader.get(Upkeep.ROWS.key(KEY, member.value()))
+                .map(row -> row.tuple().number(0))
+                .orElse(0L);
+    }
+
+    public Duration age() {
+        return Duration.between(holder.issued(), store.time());
+    }
+
+    /** Also publishes the generation of a rotation that was interrupted. */
+    public void rotateIfDue() {
+        advanceTo(age().compareTo(AGE_MAX) > 0 ? groups.generation() + 1 : 0);
+    }
+
+    private void advanceTo(long wanted) {
+        lock.lock();
+        try {
+            if (groups.generation() < wanted) {
+                groups.present(holder.renew());
+            }
+            long generation = groups.generation();
+            InstanceId self = groups.system().membership().self();
+            store.transact(tx -> {
+                if (published(tx, self) < generation) {
+                    tx.put(Upkeep.ROWS.key(KEY, self.value()), Tuple.of(generation));
+                }
+                return generation;
+            });
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void refuseReplacedKeys() {
+        try (var here = store.snapshot(store.lastCommitted())) {
+            here.stream(KeyRange.prefix(Upkeep.ROWS, Tuple.of(KEY)))
+                    .forEach(row ->
+                            groups.refuseBefore(
+                                    new InstanceId(row.key().tuple().string(1)),
+                                    row.tuple().number(0)));
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.hedgerow.store;
+
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.commit.IdempotencyTokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Copies scopes between stores with their timestamps. Every change is part of the caller's
+ * transaction, so it goes through the log, and the caller can fence it with a row of its own.
+ *
+ * <p>An extent is open, <em>sealed</em> (writes fail with MOVED), or <em>hidden</em> (reads too).
+ * Only a hidden one can be imported into and dropped.
+ */
+public interface Transfers {
+    /**
+     * The keys of one object. The ranges are disjoint.
+     *
+     * @param scope travels with all versions, and with the idempotency tokens whose home it
+     *     contains
+     * @param rows travel with their newest versions
+     * @param guarded do not travel, but are sealed too
+     */
+    record Extent(KeyRange scope, List<KeyRange> rows, List<KeyRange> guarded) {
+        /** All ranges that travel. */
+        public List<KeyRange> ranges() {
+            var all = new ArrayList<>(List.of(scope, IdempotencyTokens.withHomeIn(scope)));
+            all.addAll(rows);
+            return all;
+        }
+    }
+
+    /** Reads extents in passes while they are written. Not thread-safe. */
+    interface Export extends AutoCloseable {
+        /**
+         * Produces the versions that were acknowledged before the call and were in no earlier pass,
+         * in pages of about a MiB with a checksum. Later passes cost as much as the changes, unless
+         * these are a bulk load or very many.
+         *
+         * @return the bytes of the pages
+         * @throws HedgerowException TRANSACTION_CONFLICT if an erasure has changed old versions
+         */
+        long pass(Consumer<byte[]> pages);
+
+        @Override
+        void close();
+    }
+
+    Export export(List<Extent> extents);
+
+    /**
+     * Rejects all later commits in the extent, and signals its watches. The commit fails with
+     * LOCKED during a bulk load there.
+     */
+    void seal(Transaction tx, Extent extent);
+
+    /** Ends a seal. */
+    void unseal(Transaction tx, Extent extent);
+
+    /** Whether a scope is hidden, as of the last entry that this node has applied. Reads no row. */
+    boolean isHidden(KeyRange scope);
+
+    /**
+     * Whether a scope was fenced after an open snapshot. {@link Store.Versions#scan} can have
+     * missed versions then.
+     */
+    boolean wasFenced(KeyRange scope, CommitTimestamp since);
+
+    /**
+     * Rejects reads and writes, ends the protections, and stops garbage collection in the scope.
+     */
+    void hide(Transaction tx, Extent extent);
+
+    /** Retention, horizon and protections, for {@link #open}. To be read after the last pass. */
+    byte[] history(Reader reader, Extent extent);
+
+    /**
+     * Stores a page in hidden extents. Pages must come in their order.
+     *
+     * @param guard joins the transaction; nothing is stored if it returns false
+     * @throws HedgerowException CORRUPT for a wrong checksum, or a key outside of the extents
+     */
+    void store(List<Extent> extents, byte[] page, Predicate<Transaction> guard);
+
+    /** Makes the timestamps of all later snapshots and commits greater than this one. */
+    void raise(CommitTimestamp floor);
+
+    /** Opens a hidden extent after an import. */
+    void open(Transaction tx, Extent extent, byte[] history);
+
+    /**
+     * Removes all versions of a hidden extent in many transactions, without tombstones.
+     *
+     * @param guard joins each of them, and throws to stop
+     */
+    void drop(Extent extent, Consumer<Transaction> guard);
+
+    /** Removes the last rows about a dropped extent. Its keys are ordinary ones again. */
+    void forget(Transaction tx, Extent extent);
+}

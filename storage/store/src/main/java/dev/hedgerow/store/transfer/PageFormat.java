@@ -1,0 +1,57 @@
+package dev.hedgerow.store.transfer;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.log.EntryLog;
+import dev.hedgerow.store.log.MessageReader;
+import dev.hedgerow.store.log.MessageWriter;
+import dev.hedgerow.store.log.StorageFormat;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/** Encodes and verifies pages of versions. */
+final class PageFormat {
+    private static final int FORMAT = 1;
+
+    private PageFormat() {}
+
+    /** A row of a bulk load becomes an ordinary version, at the timestamp that published it. */
+    static byte[] encode(List<Store.Version> versions) {
+        byte[] page =
+                new MessageWriter()
+                        .number(0)
+                        .number(FORMAT)
+                        .all(
+                                versions,
+                                (out, each) ->
+                                        out.key(each.key())
+                                                .stamp(each.commit())
+                                                .bytes(
+                                                        each.value()
+                                                                .map(StorageFormat::value)
+                                                                .orElse(StorageFormat.DELETED)))
+                        .message();
+        return ByteBuffer.wrap(page).putInt(0, checksum(page)).array();
+    }
+
+    static List<EntryLog.Versioned> decode(byte[] page) {
+        var in = new MessageReader(page);
+        if (page.length < 3 * Integer.BYTES || in.integer() != checksum(page)) {
+            throw HedgerowException.of(Failure.CORRUPT, "A page of the graph has a wrong checksum");
+        }
+        if (in.integer() != FORMAT) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "A newer release has written a page of the graph: upgrade this cell");
+        }
+        return in.all(each -> new EntryLog.Versioned(each.key(), each.stamp(), each.bytes()));
+    }
+
+    private static int checksum(byte[] page) {
+        var crc = new CRC32C();
+        crc.update(page, Integer.BYTES, page.length - Integer.BYTES);
+        return (int) crc.getValue();
+    }
+}

@@ -1,0 +1,263 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Volume;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.testsupport.Mutant;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cell on a volume of the provider {@code local} goes from one process to another. */
+@Timeout(600)
+final class ReplacementTest {
+    private static final Duration RETRIES = Duration.ofMinutes(1);
+    private final List<PackagedNode> nodes = new ArrayList<>();
+    private final BlockingQueue<String> alerts = new LinkedBlockingQueue<>();
+    @TempDir Path folder;
+    @TempDir Path archives;
+    private HttpServer receiver;
+    private PackagedNode control;
+    private PackagedNode old;
+    private HedgerowClient client;
+    private String oldId;
+
+    @BeforeEach
+    @Timeout(600)
+    void start() throws Exception {
+        receiver =
+                HttpServer.create(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        0,
+                        "/",
+                        exchange -> {
+                            alerts.add(
+                                    new String(
+                                            exchange.getRequestBody().readAllBytes(),
+                                            StandardCharsets.UTF_8));
+                            exchange.sendResponseHeaders(204, -1);
+                            exchange.close();
+                        });
+        receiver.start();
+        String hook = "127.0.0.1:" + receiver.getAddress().getPort();
+        control = node("control", "--webhook-hosts", hook);
+        client = control.startReady(RETRIES);
+        old =
+                node(
+                        "old",
+                        "--on-volume",
+                        "--cell-token",
+                        client.fleet().createCell("east", Optional.empty()).token().orElseThrow());
+        oldId = begin(old, "new");
+        run("webhook", "set", "pager", "http://" + hook, "--events", "instance.replaced");
+        succeed(client.machines().createVolume(oldId, 1));
+        run("graph", "create", "shop", "--cell", "east");
+        client.graph("shop").query(Query.of("CREATE (:Row)"));
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.forEach(PackagedNode::kill);
+        receiver.stop(0);
+    }
+
+    private PackagedNode node(String name, String... flags) {
+        nodes.add(
+                new PackagedNode(
+                        PackagedNode.distribution(),
+                        folder.resolve(name),
+                        Environment.system(),
+                        List.of(flags)));
+        nodes.getLast()
+                .addFlags(
+                        List.of(
+                                "--archive-location",
+                                archives.toString(),
+                                "--provider",
+                                "local:" + folder.resolve("pool")));
+        return nodes.getLast();
+    }
+
+    /** Starts an instance, and returns its id when it has this state. */
+    private String begin(PackagedNode node, String state) throws Exception {
+        var _ = node.begin();
+        Programs.await(() -> !node.isRunning() || node.logTail().contains("waits for a volume"));
+        assertThat(node.isRunning()).as("%s", node.logTail()).isTrue();
+        return client.machines().show().instances().stream()
+                .filter(each -> each.state().equals(state) && node.logTail().contains(each.id()))
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    private String run(String... words) {
+        var result = new PackagedCommand(PackagedNode.distribution(), folder).run(control, words);
+        assertThat(result.code()).as("%s", result).isZero();
+        return result.out();
+    }
+
+    private Operation ended(Operation operation) {
+        return client.operations().watch(operation.id(), _ -> {});
+    }
+
+    private Operation succeed(Operation operation) {
+        Operation ended = ended(operation);
+        assertThat(ended.succeeded()).as("%s%n%s", ended, nodes.getLast().logTail()).isTrue();
+        return ended;
+    }
+
+    private Operation replace(String instance) {
+        return client.machines().replace(instance, Optional.empty());
+    }
+
+    private Volume.Disk volume() {
+        return client.machines().show().volumes().getFirst();
+    }
+
+    private void assertServed() {
+        assertThat(client.graph("shop").query(Query.of("MATCH (r:Row) RETURN count(r)")).rows())
+                .hasToString("[[1]]");
+    }
+
+    @Test
+    @SystemTier
+    void F5_F6_F7_pausedInstanceIsStoppedBeforeASlowSpareGetsItsVolume() throws Exception {
+        assertThatThrownBy(() -> replace(oldId)).hasMessageContaining("no free spare");
+        PackagedNode spare = node("spare", "--on-volume");
+        String spareId = begin(spare, "spare");
+        old.pause();
+        spare.pause();
+        Operation replacement = replace(oldId);
+        Programs.await(
+                () -> volume().epoch() == 2 || client.operations().show(replacement.id()).ended());
+        assertThat(old.ended()).as("the end of the old instance").isPresent();
+
+        control.keepPort();
+        control.kill();
+        control.start();
+        assertThat(client.operations().show(replacement.id()).ended()).isFalse();
+        spare.resume();
+        assertThat(succeed(replacement).output())
+                .asString()
+                .contains("updatedGraphs=[shop]", "failed=0");
+        assertServed();
+        assertThat(alerts.take()).contains("instance.replaced", oldId, spareId);
+        assertThat(client.fleet().instances())
+                .extracting(each -> each.id() + " " + each.state())
+                .contains(oldId + " retired", spareId + " ready");
+        assertThat(begin(old, "spare")).isNotEqualTo(oldId);
+        assertThat(volume().instance()).contains(spareId);
+    }
+
+    @Test
+    @LongTier
+    void volumeThatDoesNotDetachStaysWithItsInstance() throws Exception {
+        begin(node("far", "--on-volume", "--zone", "far"), "spare");
+        assertThatThrownBy(() -> replace(oldId))
+                .hasMessageContaining("no free spare in the zone local");
+        String spareId = begin(node("spare", "--on-volume"), "spare");
+        old.kill();
+        assertThat(run("instance", "list", "--provider"))
+                .contains("hedgerow instance replace " + oldId);
+        Operation failed;
+        try (var _ = FolderLock.take(Path.of(volume().handle()))) {
+            failed = ended(replace(oldId));
+        }
+        assertThat(failed.failure().orElseThrow().detail())
+                .contains(volume().id() + " does not detach", "still uses");
+        old.start();
+        assertServed();
+
+        succeed(client.operations().retry(failed.id()));
+        List.of("moved", "idle", "deleted")
+                .forEach(name -> run("graph", "create", name, "--cell", "east"));
+        run("graph", "move", "moved", "--to", "control");
+        run("graph", "hibernate", "idle");
+        run("graph", "delete", "deleted", "--yes");
+        String again = begin(old, "spare");
+        String output = run("instance", "replace", spareId, "--with", again);
+
+        assertThat(output).contains("2 graphs").doesNotContain("not placed");
+        assertThat(volume().epoch()).isEqualTo(3);
+        assertServed();
+    }
+
+    @Test
+    @LongTier
+    void volumeGrowsAndGraphsThatItsSnapshotLacksAreReported() throws Exception {
+        String id = volume().id();
+        assertThat(client.fleet().cells().getLast().freeBytes()).isLessThanOrEqualTo(1L << 30);
+        run("volume", "grow", id, "--size", "3");
+        Programs.await(() -> client.fleet().cells().getLast().freeBytes() > 1L << 30);
+        assertThatThrownBy(() -> client.machines().grow(id, 2)).hasMessageContaining("can be 3 to");
+        assertThatThrownBy(() -> client.machines().snapshot(id, "../x"))
+                .hasMessageContaining("not the name");
+        run("graph", "create", "purged", "--cell", "east");
+        run("volume", "snapshot", id, "monday");
+        assertThat(run("graph", "delete", "purged", "--purge", "--yes"))
+                .contains("the snapshot monday");
+        assertThat(run("volume", "list", "--provider")).contains("monday", "east");
+        run("graph", "create", "later", "--cell", "east");
+
+        old.kill();
+        Path store = Path.of(volume().handle(), "store");
+        DurableFiles.delete(store);
+        PackagedNode refusing = node("refusing", "--on-volume");
+        String refusingId = begin(refusing, "spare");
+        assertThat(ended(replace(oldId)).failure().orElseThrow().detail())
+                .contains(refusingId + " has stopped");
+        assertThat(refusing.logTail()).contains("no empty store takes its place");
+
+        run("backup", "restore", volume().snapshots().getFirst().handle(), "--data", "restored");
+        Files.move(folder.resolve("restored/store"), store);
+        begin(node("spare", "--on-volume"), "spare");
+        assertThat(ended(replace(refusingId)).failure().orElseThrow().detail())
+                .contains("lacks 1: [later]");
+        assertThat(alerts.take()).contains("\"failed\":\"1\"");
+        assertServed();
+        run("volume", "snapshot", id, "monday", "--delete");
+        assertThat(volume().snapshots()).isEmpty();
+    }
+
+    @Test
+    @LongTier
+    void replacementWithoutTheStopIsNoticed() throws Exception {
+        control.keepPort();
+        control.close();
+        control.startWith(
+                Programs.changedRelease(
+                        folder,
+                        new Mutant(
+                                "machines.ReplaceInstance",
+                                "provider.stop(from, grace.passed(poll.clock()))",
+                                "true")));
+        control.start();
+        assertThatThrownBy(this::F5_F6_F7_pausedInstanceIsStoppedBeforeASlowSpareGetsItsVolume)
+                .hasMessageContaining("the end of the old instance");
+    }
+}

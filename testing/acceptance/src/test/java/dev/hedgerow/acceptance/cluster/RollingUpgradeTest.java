@@ -1,0 +1,106 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Task;
+import dev.hedgerow.packagednode.PackagedCluster;
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.testsupport.Mutant;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster changes to a build with a higher format, node by node, while a client writes. */
+@LongTier
+@Timeout(900)
+final class RollingUpgradeTest {
+    private static final Duration RETRIES = Duration.ofMinutes(1);
+    @TempDir Path folder;
+
+    private static void restart(PackagedNode node, List<String> release) {
+        node.keepPort();
+        node.close();
+        node.startWith(release);
+        var _ = node.startReady(RETRIES);
+    }
+
+    @Test
+    void membersChangeReleaseAddressAndKeyWithoutAFailedWrite() throws Exception {
+        List<String> next =
+                Programs.changedRelease(
+                        folder, new Mutant("cluster.upkeep.Formats", "NEWEST = 1", "NEWEST = 2"));
+        Environment environment = Environment.system();
+        try (var cluster = new PackagedCluster(PackagedNode.distribution(), folder, environment)) {
+            cluster.start();
+            List<PackagedNode> nodes = cluster.nodes();
+            var commands = new PackagedCommand(PackagedNode.distribution(), folder);
+            assertThat(commands.run(nodes.getFirst(), "graph", "create", "g").code()).isZero();
+            HedgerowClient client = cluster.client(0, RETRIES);
+            Programs.await(() ->
+                    client.cluster().show().members().stream()
+                            .noneMatch(each -> each.role().equals("learner")));
+            var isDone = new AtomicBoolean();
+            Task<Integer> writer =
+                    Task.call(
+                            environment.threads(),
+                            "writer",
+                            () -> {
+                                int writes = 0;
+                                for (; !isDone.get(); writes++) {
+                                    var _ = client.graph("g").query(Query.of("CREATE (:Row)"));
+                                }
+                                return writes;
+                            });
+            try {
+                restart(nodes.get(0), next);
+                assertThatThrownBy(client.cluster()::upgrade)
+                        .hasMessageContaining("do not support format 2");
+                restart(nodes.get(0), List.of());
+                String address = "127.0.0.1:" + Programs.freePort();
+                nodes.get(0).addFlags(List.of("--cluster-address", address));
+                nodes.forEach(node -> restart(node, next));
+                assertThat(client.cluster().show().format()).isEqualTo(1);
+                assertThat(commands.run(nodes.get(1), "cluster", "upgrade").out())
+                        .contains("format 2");
+                List<String> addresses =
+                        client.cluster().show().members().stream()
+                                .map(Cluster.Member::address)
+                                .toList();
+                assertThat(addresses)
+                        .contains(address)
+                        .allSatisfy(each ->
+                                assertThat(
+                                                commands.run(
+                                                                nodes.get(1),
+                                                                "cluster",
+                                                                "rotate",
+                                                                each)
+                                                        .toString())
+                                        .contains("of generation"));
+                assertThatThrownBy(() -> restart(nodes.get(2), List.of()))
+                        .hasMessageContaining("has format 2, and this release supports 1 to 1");
+                assertThatThrownBy(client.cluster()::upgrade)
+                        .hasMessageContaining("needs all members");
+                restart(nodes.get(2), next);
+            } finally {
+                isDone.set(true);
+            }
+            int writes = writer.await();
+            System.out.println("writes during the upgrade: " + writes);
+            assertThat(client.graph("g").query(Query.of("MATCH (r:Row) RETURN count(r)")).rows())
+                    .hasToString("[[" + writes + "]]");
+            assertThat(commands.run(nodes.get(2), "cluster", "verify").code()).isZero();
+        }
+    }
+}
