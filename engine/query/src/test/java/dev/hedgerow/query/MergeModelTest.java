@@ -30,6 +30,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.query.ModelMerge.Version;
@@ -329,7 +330,8 @@ class MergeModelTest {
         private Graph publish(String name, Graphs.Staged staged) {
             try (staged) {
                 return graphs.open(
-                        store.transact(tx -> graphs.publish(tx, staged, "t", name, "ann")));
+                        store.<GraphId>transact(
+                                tx -> graphs.publish(tx, staged, "t", name, "ann")));
             }
         }
 

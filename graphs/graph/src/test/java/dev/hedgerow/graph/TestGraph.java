@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
@@ -247,7 +248,8 @@ public final class TestGraph implements AutoCloseable {
     private Graph publish(String name, Graphs.Staged staged) {
         try (staged) {
             return graphs.open(
-                    store.transact(tx -> graphs.publish(tx, staged, "default", name, "ann")));
+                    store.<GraphId>transact(
+                            tx -> graphs.publish(tx, staged, "default", name, "ann")));
         }
     }
 
