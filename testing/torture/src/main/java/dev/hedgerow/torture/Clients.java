@@ -4,6 +4,8 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.torture.workload.Endpoint;
+import dev.hedgerow.torture.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.packagednode.PackagedNode;
+import dev.hedgerow.torture.workload.Endpoint;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -13,6 +13,12 @@ import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.packagednode.SyncStall;
 import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.torture.workload.Endpoint;
+import dev.hedgerow.torture.workload.RegisterWorkload;
+import dev.hedgerow.torture.workload.TableAccounts;
+import dev.hedgerow.torture.workload.TableLists;
+import dev.hedgerow.torture.workload.TableRegisters;
+import dev.hedgerow.torture.workload.TableSets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -328,7 +334,7 @@ final class Faults {
             Optional<String> segment = Optional.of((first + i) % SEGMENTS + "/" + SEGMENTS);
             for (String table :
                     List.of(
-                            ListWorkload.TABLE,
+                            TableLists.TABLE,
                             TableRegisters.TABLE,
                             TableAccounts.TABLE,
                             TableSets.TABLE)) {

@@ -58,7 +58,7 @@ public final class Main {
         try {
             System.out.println(
                     ofCells
-                            ? new Torture.OfCells(home, folder, environment, System.out::println)
+                            ? new CellTorture(home, folder, environment, System.out::println)
                                     .run(Duration.ofMinutes(minutes), seed)
                             : torture.run(Duration.ofMinutes(minutes), seed, faults));
         } catch (RuntimeException e) {

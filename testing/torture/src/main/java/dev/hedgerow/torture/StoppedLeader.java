@@ -5,6 +5,8 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.simulation.InvariantViolation;
+import dev.hedgerow.torture.workload.Endpoint;
+import dev.hedgerow.torture.workload.RegisterWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.hedgerow.packagednode.NetworkNamespaces;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.torture.TableClients;
-import dev.hedgerow.torture.TableItems;
+import dev.hedgerow.torture.workload.TableItems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.torture.Registers.Outcome;
+import dev.hedgerow.torture.workload.Registers.Outcome;
 import java.net.ConnectException;
 import java.util.Set;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;

@@ -1,4 +1,4 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulation.RegisterOperation;
@@ -9,14 +9,14 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Registers that are items of a table, through the DynamoDB API with consistent reads. */
-final class TableRegisters implements Registers {
-    static final String TABLE = "registers";
+public final class TableRegisters implements Registers {
+    public static final String TABLE = "registers";
     private static final String VALUE = "amount";
     private static final int LARGE_BYTES = 300_000;
 
     private final Environment environment;
 
-    TableRegisters(Environment environment) {
+    public TableRegisters(Environment environment) {
         this.environment = environment;
     }
 
@@ -80,7 +80,7 @@ final class TableRegisters implements Registers {
     }
 
     /** Writes an item that no read returns, and that needs much room. */
-    static long writeLarge(Endpoint node) {
+    public static long writeLarge(Endpoint node) {
         AttributeValue content = AttributeValue.fromS("x".repeat(LARGE_BYTES));
         try {
             var _ =

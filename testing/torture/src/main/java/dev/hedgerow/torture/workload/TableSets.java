@@ -1,8 +1,8 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.torture.Registers.Outcome;
-import dev.hedgerow.torture.SetWorkload.Member;
+import dev.hedgerow.torture.workload.Registers.Outcome;
+import dev.hedgerow.torture.workload.SetWorkload.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,15 +15,15 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
  * that both have the size that the client has read. It only checks the other item, so two
  * transactions on different items are a write skew unless that check is serializable.
  */
-final class TableSets implements SetWorkload.Sets {
-    static final String TABLE = "sets";
+public final class TableSets implements SetWorkload.Sets {
+    public static final String TABLE = "sets";
 
     private static final String UNCHANGED =
             "attribute_not_exists(members) OR size(members) = :size";
 
     private final Environment environment;
 
-    TableSets(Environment environment) {
+    public TableSets(Environment environment) {
         this.environment = environment;
     }
 

@@ -1,14 +1,12 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
-import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulation.ListChecker;
 import dev.hedgerow.simulation.ListTransaction;
 import dev.hedgerow.simulation.RegisterOperation;
-import dev.hedgerow.torture.Registers.Outcome;
-import java.util.ArrayList;
+import dev.hedgerow.torture.workload.Registers.Outcome;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,43 +15,52 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /**
- * Transactions of the DynamoDB API that append a value to two lists, or read all lists. They must
- * be strictly serializable.
+ * Transactions that append a value to two lists, or read all lists. They must be strictly
+ * serializable.
  *
  * <p>After some values, the clients continue with the next group of lists, so that lists stay
  * short.
  */
-final class ListWorkload implements Workload {
-    static final String TABLE = "lists";
-    private static final String VALUES = "entries";
+public final class ListWorkload implements Workload {
+
     private static final int LISTS = 4;
     private static final int VALUES_IN_GROUP = 100;
 
     /** A transaction on the lists of a group. */
     private record Operation(long group, ListTransaction transaction) {}
 
-    private final Environment environment;
+    /** Where the lists are stored. A list that does not exist is empty. */
+    public interface Lists {
+        void create(Endpoint node);
+
+        /** Appends to all these lists in one transaction. */
+        Outcome append(Endpoint node, List<String> ids, long value);
+
+        /** One snapshot of the lists, in the order of the ids; empty if the node did not answer. */
+        Optional<List<List<Long>>> read(Endpoint node, List<String> ids);
+    }
+
+    private final String name;
+    private final Lists stored;
     private final Queue<Operation> operations = new ConcurrentLinkedQueue<>();
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong values = new AtomicLong();
 
-    ListWorkload(Environment environment) {
-        this.environment = environment;
+    public ListWorkload(String name, Lists stored) {
+        this.name = name;
+        this.stored = stored;
     }
 
     @Override
     public String name() {
-        return "lists, DynamoDB transactions";
+        return name;
     }
 
     @Override
     public void prepare(Endpoint node) {
-        TableItems.createTable(node.tables(), TABLE, environment);
+        stored.create(node);
     }
 
     private static String id(long group, int list) {
@@ -67,42 +74,14 @@ final class ListWorkload implements Workload {
         int first = random.nextInt(LISTS);
         Set<Integer> lists = Set.of(first, (first + random.nextInt(1, LISTS)) % LISTS);
         long begin = events.incrementAndGet();
-        Outcome outcome = append(node, group, lists, value);
+        Outcome outcome =
+                stored.append(node, lists.stream().map(list -> id(group, list)).toList(), value);
         if (outcome == Outcome.REFUSED) {
             return;
         }
         boolean isUnknown = outcome == Outcome.UNKNOWN;
         long end = isUnknown ? RegisterOperation.NEVER : events.incrementAndGet();
         operations.add(new Operation(group, ListTransaction.append(value, lists, begin, end)));
-    }
-
-    private static Outcome append(Endpoint node, long group, Set<Integer> lists, long value) {
-        var items = new ArrayList<TransactWriteItem>();
-        for (int list : lists) {
-            items.add(
-                    TransactWriteItem.builder()
-                            .update(update ->
-                                    update.tableName(TABLE)
-                                            .key(TableItems.key(id(group, list)))
-                                            .updateExpression(
-                                                    "SET entries = list_append(if_not_exists(entries, :none), :new)")
-                                            .expressionAttributeValues(
-                                                    Map.of(
-                                                            ":none",
-                                                            AttributeValue.fromL(List.of()),
-                                                            ":new",
-                                                            AttributeValue.fromL(
-                                                                    List.of(
-                                                                            TableItems.number(
-                                                                                    value))))))
-                            .build());
-        }
-        try {
-            TableItems.transact(node, items);
-            return Outcome.WRITTEN;
-        } catch (SdkException e) {
-            return Failures.outcome(e);
-        }
     }
 
     @Override
@@ -113,17 +92,14 @@ final class ListWorkload implements Workload {
     private boolean read(Endpoint node, long group) {
         List<String> ids = IntStream.range(0, LISTS).mapToObj(list -> id(group, list)).toList();
         long begin = events.incrementAndGet();
-        List<Map<String, AttributeValue>> found;
-        try {
-            found = TableItems.readAll(node, TABLE, ids);
-        } catch (SdkException e) {
+        Optional<List<List<Long>>> found = stored.read(node, ids);
+        if (found.isEmpty()) {
             return false;
         }
         long end = events.incrementAndGet();
         var seen = new HashMap<Integer, List<Long>>();
         for (int list = 0; list < LISTS; list++) {
-            AttributeValue content = found.get(list).get(VALUES);
-            seen.put(list, content == null ? List.of() : TableItems.numbersOf(content));
+            seen.put(list, found.get().get(list));
         }
         operations.add(new Operation(group, ListTransaction.read(seen, begin, end)));
         return true;

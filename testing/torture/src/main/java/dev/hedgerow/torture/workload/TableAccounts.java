@@ -1,10 +1,10 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.torture.Registers.Outcome;
-import dev.hedgerow.torture.TransferWorkload.Ledger;
-import dev.hedgerow.torture.TransferWorkload.Totals;
-import dev.hedgerow.torture.TransferWorkload.Transfer;
+import dev.hedgerow.torture.workload.Registers.Outcome;
+import dev.hedgerow.torture.workload.TransferWorkload.Ledger;
+import dev.hedgerow.torture.workload.TransferWorkload.Totals;
+import dev.hedgerow.torture.workload.TransferWorkload.Transfer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +16,13 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 
 /** Accounts that are items of a table. A transfer is one transaction of the DynamoDB API. */
-final class TableAccounts implements TransferWorkload.Accounts {
-    static final String TABLE = "accounts";
+public final class TableAccounts implements TransferWorkload.Accounts {
+    public static final String TABLE = "accounts";
 
     private final Environment environment;
     private volatile List<String> accounts = List.of();
 
-    TableAccounts(Environment environment) {
+    public TableAccounts(Environment environment) {
         this.environment = environment;
     }
 

@@ -1,4 +1,4 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.kernel.Environment;
 import java.time.Duration;

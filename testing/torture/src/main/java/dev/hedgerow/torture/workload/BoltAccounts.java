@@ -1,9 +1,9 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
-import dev.hedgerow.torture.Registers.Outcome;
-import dev.hedgerow.torture.TransferWorkload.Ledger;
-import dev.hedgerow.torture.TransferWorkload.Totals;
-import dev.hedgerow.torture.TransferWorkload.Transfer;
+import dev.hedgerow.torture.workload.Registers.Outcome;
+import dev.hedgerow.torture.workload.TransferWorkload.Ledger;
+import dev.hedgerow.torture.workload.TransferWorkload.Totals;
+import dev.hedgerow.torture.workload.TransferWorkload.Transfer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +24,8 @@ import org.neo4j.driver.exceptions.TransientException;
  * reads its balance, and writes the new one in a further statement. Half of the transfers are
  * routed by the driver. The others go to any node, which forwards them.
  */
-final class BoltAccounts implements TransferWorkload.Accounts {
-    static final String GRAPH = "ledger";
+public final class BoltAccounts implements TransferWorkload.Accounts {
+    public static final String GRAPH = "ledger";
     private static final SessionConfig WRITE = SessionConfig.forDatabase(GRAPH);
     private static final SessionConfig READ =
             SessionConfig.builder()

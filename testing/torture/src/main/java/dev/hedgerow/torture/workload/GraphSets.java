@@ -1,17 +1,17 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.ClientException;
-import dev.hedgerow.torture.Registers.Outcome;
-import dev.hedgerow.torture.SetWorkload.Member;
+import dev.hedgerow.torture.workload.Registers.Outcome;
+import dev.hedgerow.torture.workload.SetWorkload.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Sets of nodes. One Cypher statement counts the members and adds one. */
-final class GraphSets implements SetWorkload.Sets {
-    static final String GRAPH = "sets";
+public final class GraphSets implements SetWorkload.Sets {
+    public static final String GRAPH = "sets";
     private static final String ADD =
             "OPTIONAL MATCH (m:Member {bag: $set}) WITH count(m) AS seen CREATE (:Member {id: $value, bag: $set, seen: seen})";
     private static final String READ =

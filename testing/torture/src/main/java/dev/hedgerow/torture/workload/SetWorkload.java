@@ -1,9 +1,9 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.simulation.RegisterOperation;
 import dev.hedgerow.simulation.SetChecker;
-import dev.hedgerow.torture.Registers.Outcome;
+import dev.hedgerow.torture.workload.Registers.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  *
  * <p>After some values, the clients continue with the next set, so that sets stay small.
  */
-final class SetWorkload implements Workload {
+public final class SetWorkload implements Workload {
     private static final int VALUES_IN_SET = 100;
 
     /** The sets behind one API. */
-    interface Sets {
+    public interface Sets {
         void create(Endpoint node);
 
         Outcome add(Endpoint node, long set, long value);
@@ -35,7 +35,7 @@ final class SetWorkload implements Workload {
     }
 
     /** A value, and the size of the set before it was added. */
-    record Member(long value, long seen) {}
+    public record Member(long value, long seen) {}
 
     private record Read(long set, SetChecker.Content content, List<Long> sizes) {}
 
@@ -46,7 +46,7 @@ final class SetWorkload implements Workload {
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong values = new AtomicLong();
 
-    SetWorkload(String name, Sets sets) {
+    public SetWorkload(String name, Sets sets) {
         this.name = name;
         this.sets = sets;
     }

@@ -1,4 +1,4 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
@@ -6,10 +6,10 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.QueryRows;
-import dev.hedgerow.torture.Registers.Outcome;
-import dev.hedgerow.torture.TransferWorkload.Ledger;
-import dev.hedgerow.torture.TransferWorkload.Totals;
-import dev.hedgerow.torture.TransferWorkload.Transfer;
+import dev.hedgerow.torture.workload.Registers.Outcome;
+import dev.hedgerow.torture.workload.TransferWorkload.Ledger;
+import dev.hedgerow.torture.workload.TransferWorkload.Totals;
+import dev.hedgerow.torture.workload.TransferWorkload.Transfer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Accounts that are nodes of a graph. A transfer is one Cypher query. */
-final class GraphAccounts implements TransferWorkload.Accounts {
-    static final String GRAPH = "accounts";
+public final class GraphAccounts implements TransferWorkload.Accounts {
+    public static final String GRAPH = "accounts";
     private static final String SCHEMA =
             """
             node Account { id: I64 @key  balance: I64 }

@@ -1,4 +1,4 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Registers that are nodes of a graph. Half of the reads and all conditional writes use Cypher. */
-final class GraphRegisters implements Registers {
-    static final String GRAPH = "registers";
+public final class GraphRegisters implements Registers {
+    public static final String GRAPH = "registers";
     private static final String TYPE = "Register";
     private static final String SCHEMA = "node Register {\n    id: I64 @key\n    value: I64\n}";
     private static final Query READ = Query.of("MATCH (r:Register {id: $id}) RETURN r.value");

@@ -1,4 +1,4 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.client.HedgerowClient;
 import org.neo4j.driver.Driver;
@@ -12,4 +12,4 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
  * @param bolt connects to this node
  * @param routed connects to the nodes that routing tables name
  */
-record Endpoint(HedgerowClient rest, DynamoDbClient tables, Driver bolt, Driver routed) {}
+public record Endpoint(HedgerowClient rest, DynamoDbClient tables, Driver bolt, Driver routed) {}

@@ -1,8 +1,8 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.simulation.LinearizabilityChecker;
 import dev.hedgerow.simulation.RegisterOperation;
-import dev.hedgerow.torture.Registers.Outcome;
+import dev.hedgerow.torture.workload.Registers.Outcome;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.random.RandomGenerator;
 
 /** Reads and writes of registers, which must be linearizable. */
-final class RegisterWorkload implements Workload {
+public final class RegisterWorkload implements Workload {
     private static final int REGISTERS = 16;
 
     private final String name;
@@ -26,7 +26,7 @@ final class RegisterWorkload implements Workload {
     /** A value that each register had, for conditional writes. */
     private final AtomicLongArray known = new AtomicLongArray(REGISTERS);
 
-    RegisterWorkload(String name, Registers registers) {
+    public RegisterWorkload(String name, Registers registers) {
         this.name = name;
         this.registers = registers;
     }
@@ -42,7 +42,7 @@ final class RegisterWorkload implements Workload {
     }
 
     /** How many writes were acknowledged. */
-    long written() {
+    public long written() {
         return written.get();
     }
 

@@ -1,9 +1,9 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import java.util.random.RandomGenerator;
 
 /** Requests of one kind, and the check of what they returned. All methods are thread-safe. */
-interface Workload {
+public interface Workload {
     /** Names the workload in results. */
     String name();
 

@@ -1,10 +1,10 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /** Numbers that a cluster stores. */
-interface Registers {
+public interface Registers {
     /** What became of a write. */
     enum Outcome {
         WRITTEN,

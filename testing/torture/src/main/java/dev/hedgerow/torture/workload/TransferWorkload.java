@@ -1,7 +1,7 @@
-package dev.hedgerow.torture;
+package dev.hedgerow.torture.workload;
 
 import dev.hedgerow.simulation.InvariantViolation;
-import dev.hedgerow.torture.Registers.Outcome;
+import dev.hedgerow.torture.workload.Registers.Outcome;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,12 +18,12 @@ import java.util.random.RandomGenerator;
  * Transfers between accounts. The total never changes, and every read contains all transfers that
  * were acknowledged before it.
  */
-final class TransferWorkload implements Workload {
+public final class TransferWorkload implements Workload {
     private static final int ACCOUNTS = 12;
     private static final long EACH = 1_000;
 
     /** The accounts behind one API. Reads are empty if the node does not answer. */
-    interface Accounts {
+    public interface Accounts {
         void create(Endpoint node, int count, long balance);
 
         Outcome transfer(Endpoint node, Transfer transfer);
@@ -33,13 +33,13 @@ final class TransferWorkload implements Workload {
         Optional<Ledger> ledger(Endpoint node);
     }
 
-    record Transfer(long id, long source, long target, long amount) {}
+    public record Transfer(long id, long source, long target, long amount) {}
 
     /** The sum of the balances and the number of transfers, at one moment. */
-    record Totals(long balance, long transfers) {}
+    public record Totals(long balance, long transfers) {}
 
     /** All balances by account and all transfers, at one moment. */
-    record Ledger(Map<Long, Long> balances, List<Transfer> transfers) {}
+    public record Ledger(Map<Long, Long> balances, List<Transfer> transfers) {}
 
     /** A transfer or a read, with the time as the number of calls and returns. */
     private record Operation(long id, long begin, long end, String what) {}
@@ -56,7 +56,7 @@ final class TransferWorkload implements Workload {
     /** The first read that contradicts the transfers. */
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
 
-    TransferWorkload(String name, Accounts accounts) {
+    public TransferWorkload(String name, Accounts accounts) {
         this.name = name;
         this.accounts = accounts;
     }
