@@ -3,6 +3,9 @@ package dev.hedgerow.bench;
 import dev.hedgerow.bench.cluster.ClusterBench;
 import dev.hedgerow.bench.cluster.FailoverBench;
 import dev.hedgerow.bench.cluster.GroupBench;
+import dev.hedgerow.bench.fleet.BuildsBench;
+import dev.hedgerow.bench.fleet.ForwardBench;
+import dev.hedgerow.bench.fleet.ManyGraphsBench;
 import dev.hedgerow.bench.ladybug.LadybugBench;
 import dev.hedgerow.bench.ldbc.LdbcBench;
 import dev.hedgerow.bench.tables.ScanBench;
@@ -21,12 +24,13 @@ import java.util.Optional;
  * adds another server of the DynamoDB API to the comparison. {@code --ldbc=DIRECTORY} and {@code
  * --lsqb=DIRECTORY} name the official query texts of these benchmarks, {@code --python=PROGRAM} a
  * Python that has LadybugDB, and {@code --only=PATTERN} the queries that are compared with it.
+ * {@code --before=DIRECTORY} is the distribution of another build.
  */
 public final class Main {
     private static final String PEER = "--peer=";
 
     private static final List<String> OPTIONS =
-            List.of(PEER, "--ldbc=", "--lsqb=", "--python=", "--only=");
+            List.of(PEER, "--ldbc=", "--lsqb=", "--python=", "--only=", "--before=");
 
     private Main() {}
 
@@ -62,6 +66,9 @@ public final class Main {
                                 option(args, "--lsqb=").map(Path::of),
                                 option(args, "--only=").orElse("")),
                         new HttpBench(),
+                        new BuildsBench(option(args, "--before=").map(Path::of)),
+                        new ForwardBench(),
+                        new ManyGraphsBench(),
                         new ReviewBench(),
                         new TablesBench(peers),
                         new ScanBench());

@@ -29,9 +29,13 @@ public final class MeasuredNode implements AutoCloseable {
 
     /** The same with additional environment variables. */
     public static MeasuredNode start(Path data, Map<String, String> environment, String... flags) {
-        var node =
-                new PackagedNode(
-                        DistributionFolder.folder(), data, Environment.system(), List.of(flags));
+        return start(DistributionFolder.folder(), data, environment, flags);
+    }
+
+    /** The same with another distribution. */
+    public static MeasuredNode start(
+            Path distribution, Path data, Map<String, String> environment, String... flags) {
+        var node = new PackagedNode(distribution, data, Environment.system(), List.of(flags));
         node.set("JAVA_HOME", System.getProperty("java.home"));
         // nodes announce themselves in this folder: no other node uses it
         node.set("HOME", data.resolveSibling("home").toString());

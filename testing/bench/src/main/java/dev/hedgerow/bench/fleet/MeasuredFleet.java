@@ -1,0 +1,75 @@
+package dev.hedgerow.bench.fleet;
+
+import dev.hedgerow.bench.MeasuredNode;
+import dev.hedgerow.client.Address;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Cells of one packaged node each, with the highest quotas. */
+final class MeasuredFleet implements AutoCloseable {
+    static final int TENANT_GRAPHS = 50_000;
+
+    private final Path folder;
+    private final List<MeasuredNode> nodes = new ArrayList<>();
+
+    /** Starts the control cell. */
+    MeasuredFleet(Path folder) {
+        this.folder = folder;
+        String quota = Integer.toString(TENANT_GRAPHS);
+        nodes.add(
+                MeasuredNode.start(
+                        folder.resolve("control"),
+                        "--tenant-graphs",
+                        quota,
+                        "--token-graphs",
+                        quota));
+    }
+
+    void add(String... cells) {
+        for (String cell : cells) {
+            String token =
+                    control()
+                            .client()
+                            .fleet()
+                            .createCell(cell, Optional.empty())
+                            .token()
+                            .orElseThrow();
+            nodes.add(MeasuredNode.start(folder.resolve(cell), "--cell-token", token));
+        }
+    }
+
+    MeasuredNode control() {
+        return nodes.getFirst();
+    }
+
+    List<MeasuredNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    /** The operator, at the node of a cell. */
+    Side through(int cell) {
+        return new Side(
+                new Address(nodes.get(cell).address().url(), control().address().token()),
+                this::cpuNanos);
+    }
+
+    /** A new tenant, at the control cell. */
+    Side tenant(String name) {
+        return new Side(
+                new Address(
+                        control().address().url(),
+                        control().client().tokens().createTenant(name).token()),
+                this::cpuNanos);
+    }
+
+    long cpuNanos() {
+        return nodes.stream().mapToLong(MeasuredNode::processorNanos).sum();
+    }
+
+    @Override
+    public void close() {
+        nodes.reversed().forEach(MeasuredNode::close);
+    }
+}

@@ -1,0 +1,5 @@
+/** What cells cost: a forwarded request, many graphs, and one node beside an earlier build. */
+@NullMarked
+package dev.hedgerow.bench.fleet;
+
+import org.jspecify.annotations.NullMarked;
