@@ -1239,7 +1239,7 @@ export interface PlacementCandidate {
     cell: string;
     graphs: number;
     freeBytes: number;
-    /** Its graphs with the new one, divided by its slots and by the free part of its disk. The lowest wins. */
+    /** Its graphs with the new one, divided by the free GiB of its disk. The lowest wins. */
     load: number;
     /** Absent if it can take the graph */
     refusal?: string;

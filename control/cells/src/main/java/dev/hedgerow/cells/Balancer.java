@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Plans moves by the measure of the allocator: graphs in proportion to slots and free disk. A plan
- * has numbers, not graphs, so its size depends only on the cells.
+ * Plans moves by the measure of the allocator: graphs in proportion to free disk space. A plan has
+ * numbers, not graphs, so its size depends only on the cells.
  */
 public final class Balancer {
     /**

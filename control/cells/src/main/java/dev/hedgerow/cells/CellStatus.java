@@ -26,13 +26,10 @@ public record CellStatus(
     }
 
     /**
-     * Its fair share of graphs, relative to other cells: its slots, times the free part of its
-     * disk.
+     * Its fair share of graphs, relative to the other cells of its tier: the free GiB of its disk.
      */
     double weight() {
-        return (double) tier.slots()
-                * Math.max(1, report.load().free())
-                / Math.max(1, report.load().disk());
+        return Math.max(1, report.load().free()) / (double) (1 << 30);
     }
 
     /** Why it cannot take a graph of this size, and what would help; empty if it can. */

@@ -15,8 +15,7 @@ public record Explanation(List<Candidate> candidates) {
     /**
      * A cell with its verdict.
      *
-     * @param load its graphs with the new one, divided by its slots and by the free part of its
-     *     disk; the lowest wins
+     * @param load its graphs with the new one, divided by the free GiB of its disk; the lowest wins
      * @param refusal empty if it is eligible
      */
     public record Candidate(

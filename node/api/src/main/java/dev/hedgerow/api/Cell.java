@@ -115,8 +115,8 @@ public record Cell(
     /**
      * A cell that was considered.
      *
-     * @param load its graphs with the new one, divided by its slots and by the free part of its
-     *     disk. The lowest wins.
+     * @param load its graphs with the new one, divided by the free GiB of its disk. The lowest
+     *     wins.
      * @param refusal absent if it can take the graph
      */
     @SchemaName("PlacementCandidate")

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 final class DemoFleet implements DemoNodes {
     private static final String ON_VOLUME = "west";
     private static final int CUSTOMERS = 9;
+    private static final int VOLUME_GIB = 4_096;
     private static final Duration LOAD = Duration.ofSeconds(1);
     private static final Duration START_MAX = Duration.ofMinutes(2);
     private final DemoOutput out;
@@ -64,7 +65,8 @@ final class DemoFleet implements DemoNodes {
         List<NodeProcess> cells =
                 List.of(cell(client, "east"), cell(client, ON_VOLUME, "--on-volume"));
         var _ = node("spare", 0, "--on-volume").begin();
-        await(client, client.machines().createVolume(instance(client, "new"), 1));
+        // a local volume reserves nothing; this one has the same free space as the other cells
+        await(client, client.machines().createVolume(instance(client, "new"), VOLUME_GIB));
         cells.forEach(NodeProcess::awaitStart);
         out.line(
                 "Three cells form a fleet after %s; all requests go to %s"

@@ -3098,7 +3098,7 @@ components:
         cell: {type: string}
         graphs: {type: integer}
         freeBytes: {type: integer}
-        load: {type: number, description: "Its graphs with the new one, divided by its slots and by the free part of its disk. The lowest wins."}
+        load: {type: number, description: "Its graphs with the new one, divided by the free GiB of its disk. The lowest wins."}
         refusal: {type: string, description: "Absent if it can take the graph"}
     PlacementExplanation:
       description: "Where a new graph would go."

@@ -570,11 +570,11 @@ class CellsTest {
         fleet.create("shop", "east");
         try (var upload = new Socket(InetAddress.getLoopbackAddress(), fleet.cell("east").port())) {
             String head =
-                    "POST /v1/graphs/shop/load HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/x-ndjson\r\nContent-Length: 9999\r\n\r\n";
+                    "POST /v1/graphs/shop/load HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\nContent-Type: application/x-ndjson\r\nContent-Length: 9999\r\n\r\n"
+                            .formatted(west.token());
             upload.getOutputStream()
                     .write(
-                            (head.formatted(west.token())
-                                            + "{\"type\": \"Town\", \"data\": {\"code\": \"A\"}}\n")
+                            (head + "{\"type\": \"Town\", \"data\": {\"code\": \"A\"}}\n")
                                     .getBytes(StandardCharsets.UTF_8));
             await("/v1/operations?state=in-flight&graph=shop", "load");
             String drain = west.post("/v1/cells/east/drain", null).text("id");
