@@ -1,6 +1,6 @@
 /** What the views read from the node. Old data stays visible until new data arrives. */
 import { QueryClient, keepPreviousData, useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Branch, Commit, Graph, GraphQuery, NodeChange, Operation, Schema, Self, TagPage } from "./api";
+import type { Branch, Commit, Graph, GraphQuery, NodeChange, OperationPage, Schema, Self, TagPage } from "./api";
 import { onReturn } from "./connection";
 import { isLive, listen, refreshMs } from "./live";
 import { NoAnswer, request } from "./request";
@@ -120,7 +120,7 @@ export const useOperations = (limit: number, state = "", graph = "") =>
     useQuery({
         queryKey: ["operations", limit, state, graph],
         queryFn: ({ signal }) =>
-            get<{ operations: Operation[] }>(
+            get<OperationPage>(
                 `/v1/operations?limit=${limit}${state && `&state=${state}`}${graph && `&graph=${encodeURIComponent(graph)}`}`,
                 signal,
             ),

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useQuery } from "@tanstack/react-query";
 import { Crown } from "lucide-react";
-import type { Group, Instance, Member, Range, Replica, Volume } from "../base/api";
+import type { Group, InstancePage, Member, Range, Replica, VolumePage } from "../base/api";
 import { get } from "../base/data";
 import { count, plural } from "../base/format";
 import { Button, Chip, Failure, Loaded, Time, type Tone } from "../base/parts";
@@ -11,9 +11,9 @@ import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { last } from "./automation";
 import { CellsView } from "./cells";
-import { type Page as Next, bytes, useAction, usePages } from "./data";
+import { bytes, useAction, usePages } from "./data";
 import { ProviderView } from "./provider";
-import { DataTable, More } from "./table";
+import { DataTable, More, SilentCells } from "./table";
 
 /** A member that does not answer for so long gets a warning. */
 const SILENT_MS = 5000;
@@ -186,14 +186,15 @@ function Share({ part, of }: { part: number; of: number }) {
 }
 
 export function FleetView() {
-    const instances = usePages<Next & { instances: Instance[] }>(["instances"], "/v1/instances");
-    const volumes = usePages<Next & { volumes: Volume[] }>(["volumes"], "/v1/volumes");
+    const instances = usePages<InstancePage>(["instances"], "/v1/instances");
+    const volumes = usePages<VolumePage>(["volumes"], "/v1/volumes");
     return (
         <Page title="Fleet">
             <CellsView />
             <h2>Cluster</h2>
             <Members />
             <h2>Instances</h2>
+            <SilentCells of={instances.data?.pages.flatMap((page) => page.silentCells ?? [])}>Instances</SilentCells>
             <Loaded of={instances} lines={2}>
                 {({ pages }) => (
                     <DataTable
@@ -218,6 +219,7 @@ export function FleetView() {
             </Loaded>
             <More of={instances}>More instances</More>
             <h2>Volumes</h2>
+            <SilentCells of={volumes.data?.pages.flatMap((page) => page.silentCells ?? [])}>Volumes</SilentCells>
             <Loaded of={volumes} lines={2}>
                 {({ pages }) => (
                     <DataTable

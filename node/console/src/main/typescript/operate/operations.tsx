@@ -9,6 +9,7 @@ import { go } from "../base/place";
 import { Page } from "../frame";
 import { Schedules, Webhooks } from "./automation";
 import { useAction, useOperation } from "./data";
+import { SilentCells } from "./table";
 
 const OPERATIONS = 100;
 
@@ -223,6 +224,7 @@ export function OperationsView({ id }: { id: string | undefined }) {
                     )}
                 </Loaded>
             )}
+            <SilentCells of={operations.data?.silentCells}>Operations</SilentCells>
             <Loaded of={operations}>
                 {({ operations: all }) =>
                     all.length === 0 ? (

@@ -65,3 +65,15 @@ export const More = ({
             {children}
         </Button>
     );
+
+/** Says that a list lacks the rows of these cells. */
+export const SilentCells = ({ of = [], children }: { of: Iterable<string> | undefined; children: string }) => {
+    const names = [...new Set(of)];
+    return (
+        names.length > 0 && (
+            <p role="status">
+                {children} are missing here: no answer from the cells {names.join(", ")}.
+            </p>
+        )
+    );
+};

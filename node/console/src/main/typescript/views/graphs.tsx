@@ -10,6 +10,7 @@ import { Page } from "../frame";
 import { ImportButton, importFiles } from "../imports/files";
 import { type GraphOrder, useSortedGraphs } from "../operate/data";
 import { EXAMPLE, loadExample } from "./example";
+import { SilentCells } from "../operate/table";
 
 function Example() {
     const [error, setError] = useState<Error | null>(null);
@@ -160,9 +161,7 @@ export function GraphsView() {
                 )
             }
         >
-            {silent.size > 0 && (
-                <p role="status">Graphs are missing here: no answer from the cells {[...silent].join(", ")}.</p>
-            )}
+            <SilentCells of={silent}>Graphs</SilentCells>
             <Loaded of={graphs}>
                 {({ pages }) =>
                     isEmpty ? (
