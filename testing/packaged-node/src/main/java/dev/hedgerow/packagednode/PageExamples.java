@@ -26,7 +26,7 @@ public final class PageExamples {
     /** Parts of a shown output that differ from run to run. */
     private static final Pattern VARIABLE =
             Pattern.compile(
-                    "(?<any>(\\bAK\\w+)?…)|(?<space>\\s+)|\\b(?<kind>co|to)_\\w+|(?<size>\\b[\\d.]+ (ms|kB|MB)\\b)"
+                    "(?<any>(\\bAK\\w+)?…)|(?<space>\\s+)|\\b(?<kind>co|to)_\\w+|(?<size>\\b[\\d.]+ (ms|kB|MB|GB)\\b)"
                             + "|(?<time>\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d)");
 
     /** Makes curl fail after an error status, and ends streams that have begun. */

@@ -74,11 +74,11 @@ class CapacityTest {
                             LiveFleet.query(
                                             node,
                                             graph,
-                                            "UNWIND range(1, 20) AS i CREATE (:Town {code: randomUUID()})")
+                                            "UNWIND range(1, 100) AS i CREATE (:Town {code: randomUUID()})")
                                     .status())
                     .isEqualTo(200);
         }
         assertThat(LiveFleet.query(node, graph, "MATCH (t:Town) RETURN count(t)").body())
-                .contains("[[1602]]");
+                .contains("[[8002]]");
     }
 }
