@@ -63,10 +63,7 @@ public final class GraphVersions {
     /** With the epoch of the view that each was started for. */
     private final Map<VersionTask, Long> running = new HashMap<>();
 
-    /**
-     * The newest known epoch of each graph that has had an erasure. Only its versions are cached.
-     */
-    private final Map<GraphId, Long> epochs = new HashMap<>();
+    private final ErasureEpochs epochs;
 
     private final LongAdder scans = new LongAdder();
     private final LongAdder derivations = new LongAdder();
@@ -107,6 +104,7 @@ public final class GraphVersions {
         this.clock = clock;
         this.budget = budget;
         this.search = search;
+        this.epochs = new ErasureEpochs(search);
         this.cache = new VersionCache(budget, search::bytes);
         this.reader = reader;
         this.vectors = new VersionVectors(reader);
@@ -129,7 +127,7 @@ public final class GraphVersions {
     /** The same for a query, which gives up its CPU slot while the graph is read from the store. */
     public GraphVersion get(
             Graph graph, ViewAddress at, Deadline deadline, ResourceAccount account) {
-        try (GraphView view = graph.view(at)) {
+        try (GraphView view = epochs.view(graph, at)) {
             var target = VersionTarget.of(graph, at, view);
             GraphVersion version = get(target, deadline, account);
             return vectors.isCurrent(version, view)
@@ -177,12 +175,10 @@ public final class GraphVersions {
      * Evicts the versions of older epochs. Returns whether this one is the newest. Needs the lock.
      */
     private boolean enterEpoch(GraphId graph, long epoch) {
-        long known = epochs.getOrDefault(graph, 0L);
-        if (epoch > known) {
-            epochs.put(graph, epoch);
+        if (epochs.advance(graph, epoch)) {
             evict(graph, _ -> true);
         }
-        return epoch >= known;
+        return epoch >= epochs.of(graph);
     }
 
     private Optional<GraphVersion> cached(VersionTarget target) {
@@ -480,6 +476,7 @@ public final class GraphVersions {
      * @return false while older versions are still being built
      */
     public boolean purge(GraphId graph, long epoch) {
+        epochs.readmit(graph, epoch);
         boolean isIdle =
                 locked(() ->
                         enterEpoch(graph, epoch)

@@ -93,6 +93,13 @@ public final class SearchIndexes implements AutoCloseable {
     }
 
     /**
+     * Lets a graph have files again, from this epoch on, after a purge with {@code Long.MAX_VALUE}.
+     */
+    public void readmit(String graph, long epoch) {
+        indexes.readmit(graph, epoch);
+    }
+
+    /**
      * Deletes the files of graphs that are gone, and of indexes that nobody has used for a week.
      */
     public void sweep(Predicate<String> exists) {

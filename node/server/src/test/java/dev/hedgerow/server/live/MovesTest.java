@@ -226,6 +226,18 @@ final class MovesTest {
 
         move("shop", "east");
         assertThat(towns(control, "shop")).isEqualTo("second-marker shop");
+        assertThat(fleet.cell("east").gauge("hedgerow.query.memory"))
+                .as("the graph is cached again")
+                .isPositive();
+
+        // this cell has erased its copy too, and gets no query before the next erasure
+        ok(query(control, "shop", "CREATE (:Town {code: '%s'})".formatted(MARKER)));
+        move("shop", "control");
+        done(
+                control,
+                control.post(SHOP + "/erase", Map.of("type", "Town", "key", List.of(MARKER))));
+        assertThat(FileSearch.filesWith(folder, MARKER)).isEmpty();
+
         done(control, control.delete(SHOP + "?purge=true"));
         assertThat(FileSearch.filesWith(folder, "second-marker")).isEmpty();
         assertThat(fleet.all()).allMatch(node -> towns(node, "shop").equals("graph_not_found"));

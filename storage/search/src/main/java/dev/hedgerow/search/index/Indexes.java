@@ -353,6 +353,11 @@ public final class Indexes {
         return (folders == null || folders.delete(graph)) && isIdle;
     }
 
+    /** See {@link SearchIndexes#readmit}. */
+    public void readmit(String graph, long epoch) {
+        var _ = locked(() -> epochs.replace(graph, Long.MAX_VALUE, epoch));
+    }
+
     public void sweep(Predicate<String> exists) {
         if (folders != null) {
             folders.sweep(exists);
