@@ -37,13 +37,17 @@ public record Placement(
         MOVING,
         /** Its name is free, and its cell can still undelete it. */
         DELETED,
-        /** Its id is never used again. */
+        /** No cell was known to have it. Nobody has asked to erase it, and a backup can bring it back. */
+FREED,
+/** Its id is never used again. */
         PURGED;
 
         /** Whether a graph in this state has its name. */
         public boolean isLive() {
-            return this != DELETED && this != PURGED;
-        }
+            return isStored() && this != DELETED; }
+
+/** Whether a graph in this state has its slot. */
+public boolean isStored() { return this != FREED && this != PURGED; }
     }
 
     /**

@@ -88,9 +88,9 @@ final class PlacementRows {
     }
 
     private static Stream<Integer> cells(Placement row) {
-        boolean isStored = row.state() != Placement.State.PURGED;
+        
         return Stream.concat(
-                Stream.of(row.cell()).filter(_ -> isStored), row.destination().stream());
+                Stream.of(row.cell()).filter(_ -> row.state().isStored()), row.destination().stream());
     }
 
     private static List<Key> indexes(Placement row) {

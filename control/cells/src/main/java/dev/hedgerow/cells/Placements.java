@@ -212,10 +212,10 @@ public final class Placements {
 
     private Placement changeable(Transaction tx, int cell, Intent intent) {
         Placement row = require(tx, intent.graph());
-        if (intent.creation().isPresent() || row.state() == State.PURGED) {
+        if (intent.creation().isPresent() || !row.state().isStored()) {
             throw HedgerowException.of(
                     row.state().isLive() ? Failure.ALREADY_EXISTS : Failure.WRONG_STATE,
-                    "The graph %s is %s, and an id is never used again"
+                    row.state() == State.FREED ? "The graph %s is not registered; run 'hedgerow fleet reconcile'".formatted(row.graph()) : "The graph %s is %s, and an id is never used again"
                             .formatted(row.graph(), Rows.word(row.state())));
         }
         row.requireAtRest();
@@ -287,7 +287,7 @@ public final class Placements {
             return PlacementRows.put(
                     tx,
                     row.with(
-                            row.state() == State.RESERVED ? State.PURGED : row.state(),
+                            row.state() == State.RESERVED ? State.FREED : row.state(),
                             row.name(),
                             Optional.empty(),
                             clock.millis()));
@@ -413,7 +413,9 @@ public final class Placements {
                                 Optional.empty(),
                                 Optional.empty(),
                                 0));
-        long now = clock.millis();
+        // a freed subgraph has not followed its parent
+if (row.state() == State.FREED && row.parent().filter(id -> !adopts(family(tx, id), copy.cell())).isPresent()) { row = row.withoutParent(); }
+long now = clock.millis();
         return PlacementRows.put(
                 tx,
                 row.with(entry.state(), entry.name(), Optional.empty(), now)
@@ -434,8 +436,8 @@ public final class Placements {
         long now = clock.millis();
         return PlacementRows.put(
                 tx,
-                seen.with(State.PURGED, seen.name(), Optional.empty(), now)
-                        .at(seen.cell(), State.PURGED, seen.epoch(), Optional.empty(), now));
+                seen.with(State.FREED, seen.name(), Optional.empty(), now)
+                        .at(seen.cell(), State.FREED, seen.epoch(), Optional.empty(), now));
     }
 
     private void requireUnchanged(Reader reader, GraphId graph, Optional<Placement> seen) {

@@ -186,7 +186,7 @@ final class Dispatcher {
         return deleted.stream()
                 .findFirst()
                 .or(found::placement)
-                .filter(row -> row.state() != Placement.State.PURGED)
+                .filter(row -> row.state().isStored())
                 .map(Placement::cell)
                 .orElse(fleet.link().self());
     }

@@ -244,7 +244,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
                 return;
             }
             Optional<Placement> registered =
-                    row.filter(each -> each.state() != Placement.State.PURGED);
+                    row.filter(each -> each.state().isStored());
             String subject =
                     "graph %s (%s)"
                             .formatted(
@@ -273,7 +273,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
                                                             each.name(),
                                                             each.cell(),
                                                             each.epoch()))
-                                    .orElse(", but not registered");
+                                    .orElseGet(() -> unregistered(row));
             if (!isComplete) {
                 note(subject, problem + ". A repair needs all cells");
             } else if (copies.size() > 1 || (registered.isPresent() && !absent.contains(graph))) {
@@ -286,7 +286,9 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
             }
         }
 
-        private String describe(Placement.State state, String name, int cell, long epoch) {
+        private static String unregistered(Optional<Placement> tombstone) { return ", but not registered" + tombstone.filter(row -> row.state() == Placement.State.FREED).map(row -> ": it was freed as '%s'".formatted(row.name())).orElse(""); }
+
+private String describe(Placement.State state, String name, int cell, long epoch) {
             return "'%s', %s in %s at epoch %d"
                     .formatted(
                             name,

@@ -54,7 +54,7 @@ final class ClientHistory {
                 graphs.stream()
                         .filter(each ->
                                 each.acknowledged != null
-                                        && each.acknowledged.state() != Placement.State.PURGED)
+                                        && each.acknowledged.state().isStored())
                         .toList();
         return known.isEmpty()
                 ? Optional.empty()

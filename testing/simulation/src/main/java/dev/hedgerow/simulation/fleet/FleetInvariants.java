@@ -210,7 +210,7 @@ final class FleetInvariants {
                                     && (now.epoch() > row.epoch()
                                             || now.cell() == row.cell()
                                             || row.cells().contains(now.cell()))
-                                    && (!row.state().equals("PURGED") || now.equals(row)),
+                                    && (row.isStored() || now.equals(row)),
                             "%s was %s, is %s",
                             id,
                             row,

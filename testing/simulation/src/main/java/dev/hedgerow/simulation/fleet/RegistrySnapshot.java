@@ -67,8 +67,9 @@ record RegistrySnapshot(
             long changed,
             CommitTimestamp written) {
         boolean isLive() {
-            return !state.equals("DELETED") && !state.equals("PURGED");
-        }
+            return !state.equals("DELETED") && isStored(); }
+
+boolean isStored() { return !state.equals("FREED") && !state.equals("PURGED"); }
 
         Set<String> names() {
             var names = new TreeSet<String>(isLive() ? Set.of(name) : Set.of());
@@ -78,7 +79,7 @@ record RegistrySnapshot(
         }
 
         List<Long> cells() {
-            return state.equals("PURGED")
+            return !isStored()
                     ? List.of()
                     : destination.map(to -> List.of(cell, to)).orElse(List.of(cell));
         }
