@@ -732,7 +732,7 @@ class ProviderVolume:
 
 @dataclass(frozen=True, slots=True)
 class ProviderInstance:
-    """A machine that is ``new``, ``spare``, ``attached`` or ``stopped``."""
+    """A machine that is ``new``, ``spare``, ``silent``, ``attached`` or ``stopped``."""
 
     id: str
     handle: str

@@ -37,17 +37,23 @@ public record Placement(
         MOVING,
         /** Its name is free, and its cell can still undelete it. */
         DELETED,
-        /** No cell was known to have it. Nobody has asked to erase it, and a backup can bring it back. */
-FREED,
-/** Its id is never used again. */
+        /**
+         * No cell was known to have it. Nobody has asked to erase it, and a backup can bring it
+         * back.
+         */
+        FREED,
+        /** Its id is never used again. */
         PURGED;
 
         /** Whether a graph in this state has its name. */
         public boolean isLive() {
-            return isStored() && this != DELETED; }
+            return isStored() && this != DELETED;
+        }
 
-/** Whether a graph in this state has its slot. */
-public boolean isStored() { return this != FREED && this != PURGED; }
+        /** Whether a graph in this state has its slot. */
+        public boolean isStored() {
+            return this != FREED && this != PURGED;
+        }
     }
 
     /**

@@ -88,9 +88,10 @@ final class PlacementRows {
     }
 
     private static Stream<Integer> cells(Placement row) {
-        
+
         return Stream.concat(
-                Stream.of(row.cell()).filter(_ -> row.state().isStored()), row.destination().stream());
+                Stream.of(row.cell()).filter(_ -> row.state().isStored()),
+                row.destination().stream());
     }
 
     private static List<Key> indexes(Placement row) {

@@ -215,8 +215,11 @@ public final class Placements {
         if (intent.creation().isPresent() || !row.state().isStored()) {
             throw HedgerowException.of(
                     row.state().isLive() ? Failure.ALREADY_EXISTS : Failure.WRONG_STATE,
-                    row.state() == State.FREED ? "The graph %s is not registered; run 'hedgerow fleet reconcile'".formatted(row.graph()) : "The graph %s is %s, and an id is never used again"
-                            .formatted(row.graph(), Rows.word(row.state())));
+                    row.state() == State.FREED
+                            ? "The graph %s is not registered; run 'hedgerow fleet reconcile'"
+                                    .formatted(row.graph())
+                            : "The graph %s is %s, and an id is never used again"
+                                    .formatted(row.graph(), Rows.word(row.state())));
         }
         row.requireAtRest();
         row.requireIn(cell);
@@ -414,8 +417,11 @@ public final class Placements {
                                 Optional.empty(),
                                 0));
         // a freed subgraph has not followed its parent
-if (row.state() == State.FREED && row.parent().filter(id -> !adopts(family(tx, id), copy.cell())).isPresent()) { row = row.withoutParent(); }
-long now = clock.millis();
+        if (row.state() == State.FREED
+                && row.parent().filter(id -> !adopts(family(tx, id), copy.cell())).isPresent()) {
+            row = row.withoutParent();
+        }
+        long now = clock.millis();
         return PlacementRows.put(
                 tx,
                 row.with(entry.state(), entry.name(), Optional.empty(), now)

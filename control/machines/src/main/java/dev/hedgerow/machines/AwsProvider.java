@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,6 +42,7 @@ final class AwsProvider implements Provider {
     private static final String ID = "hedgerow:id";
     private static final String EPOCH = "hedgerow:epoch";
     private static final String NEW = "hedgerow:new";
+    private static final String LEASE = "hedgerow:lease";
     private static final String NAME = "hedgerow:name";
 
     private final String fleet;
@@ -139,12 +141,16 @@ final class AwsProvider implements Provider {
 
     private static Machine view(Instance instance) {
         InstanceStateName state = instance.state().name();
+        String lease = value(instance.tags(), LEASE);
         return new Machine(
                 new InstanceId(value(instance.tags(), ID)),
                 instance.instanceId(),
                 instance.placement().availabilityZone(),
                 state == InstanceStateName.STOPPED || state == InstanceStateName.TERMINATED,
-                Boolean.parseBoolean(value(instance.tags(), NEW)));
+                Boolean.parseBoolean(value(instance.tags(), NEW)),
+                state == InstanceStateName.RUNNING && lease.matches("[0-9]{1,12}")
+                        ? Instant.ofEpochSecond(Long.parseLong(lease))
+                        : Instant.EPOCH);
     }
 
     private static Disk view(Volume volume, List<Machine> machines) {
@@ -276,6 +282,14 @@ final class AwsProvider implements Provider {
                     "%s cannot be read: a node on an EBS volume needs an EC2 instance of the Nitro system"
                             .formatted(assetTag));
         }
+    }
+
+    @Override
+    public void renew(InstanceId id, Instant lease) {
+        String self = machine(id).handle();
+        call(ec2 ->
+                ec2.createTags(request ->
+                        request.resources(self).tags(tag(LEASE, lease.getEpochSecond()))));
     }
 
     @Override

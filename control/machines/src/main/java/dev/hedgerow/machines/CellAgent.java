@@ -12,6 +12,8 @@ import java.util.function.BiPredicate;
 final class CellAgent {
     static final CellLink.Method<After, GraphPage> GRAPHS =
             new CellLink.Method<>("volume.graphs", After.class, GraphPage.class);
+    static final CellLink.Method<Boolean, Machines.ArchiveCheck> ARCHIVE =
+            new CellLink.Method<>("volume.archive", Boolean.class, Machines.ArchiveCheck.class);
     static final String FILL = "volume.fill";
     static final String SNAPSHOT = "volume.snapshot";
     private static final int PAGE = 10_000;
@@ -19,7 +21,10 @@ final class CellAgent {
     private final Machines.Context context;
     private final ReentrantLock busy = new ReentrantLock();
 
-    record After(String graph) {}
+    /**
+     * @param awake whether to leave out hibernated graphs
+     */
+    record After(String graph, boolean awake) {}
 
     record GraphPage(List<String> graphs) {}
 
@@ -36,11 +41,16 @@ final class CellAgent {
                                 new GraphPage(
                                         context.layers()
                                                 .graphs(now)
+                                                .filter(id ->
+                                                        !after.awake()
+                                                                || !context.layers()
+                                                                        .isHibernated(now, id))
                                                 .map(GraphId::value)
                                                 .filter(id -> id.compareTo(after.graph()) > 0)
                                                 .sorted()
                                                 .limit(PAGE)
                                                 .toList())));
+        link.serve(ARCHIVE, _ -> context.layers().checkArchive());
         link.serve(FILL, request -> alone(request, (disk, _) -> context.provider().fill(disk)));
         link.serve(SNAPSHOT, request -> alone(request, this::snapshot));
     }

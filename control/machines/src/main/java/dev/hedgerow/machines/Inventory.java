@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,8 @@ public record Inventory(
         List<Machine> machines,
         List<Disk> disks,
         List<Disk.Snapshot> snapshots,
-        List<CellStatus> cells) {
+        List<CellStatus> cells,
+        Instant time) {
     public List<Disk> disksOf(InstanceId machine) {
         return disks.stream().filter(each -> each.isOn(machine)).toList();
     }
@@ -31,13 +33,16 @@ public record Inventory(
                 .findFirst();
     }
 
-    /** {@code stopped}, {@code attached}, {@code new} or {@code spare}. */
+    /** {@code stopped}, {@code attached}, {@code silent}, {@code new} or {@code spare}. */
     public String state(Machine machine) {
         if (machine.isStopped()) {
             return "stopped";
         }
         if (!disksOf(machine.id()).isEmpty()) {
             return "attached";
+        }
+        if (machine.lease().isBefore(time)) {
+            return "silent";
         }
         return machine.wantsEmptyVolume() ? "new" : "spare";
     }
@@ -49,6 +54,8 @@ public record Inventory(
             List<Disk> own = disksOf(machine.id());
             if (own.size() > 1) {
                 problems.add(several(machine.id(), own));
+            } else if (state(machine).equals("silent")) {
+                problems.add(silent(machine.id()));
             } else if (machine.isStopped()
                     && own.stream().anyMatch(disk -> cellOf(disk.id()).isPresent())) {
                 problems.add(
@@ -71,6 +78,11 @@ public record Inventory(
                                                                         .getFirst()
                                                                         .instance()))));
         return problems;
+    }
+
+    static String silent(InstanceId machine) {
+        return "No process waits for a volume on the instance %s: start 'hedgerow up --on-volume' there"
+                .formatted(machine);
     }
 
     static String several(InstanceId machine, List<Disk> disks) {

@@ -147,7 +147,8 @@ final class LocalProvider implements Provider {
                                 "process " + each.pid(),
                                 each.zone(),
                                 !runs(id),
-                                each.wantsEmptyVolume()));
+                                each.wantsEmptyVolume(),
+                                Instant.MAX));
     }
 
     @Override

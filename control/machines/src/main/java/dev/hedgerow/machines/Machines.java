@@ -19,6 +19,7 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,12 +44,24 @@ public final class Machines {
         /** The graphs that this cell serves. */
         Stream<GraphId> graphs(Reader reader);
 
+        boolean isHibernated(Reader reader, GraphId graph);
+
+        ArchiveCheck checkArchive();
+
         /** Records a copy of this cell's store, for the reports of erasures. */
         void recordCopy(String place);
 
         /** Queues the alert of a replacement. */
         void replaced(Transaction tx, Map<String, String> details);
     }
+
+    /**
+     * Whether an instance can continue the backups of its cell, and wake its graphs.
+     *
+     * @param missing flags that the previous instance had
+     * @param unreadable why it cannot read hibernated graphs
+     */
+    public record ArchiveCheck(List<String> missing, Optional<String> unreadable) {}
 
     /** What an operator asks for. */
     public sealed interface Change {
@@ -90,7 +103,15 @@ public final class Machines {
 
         void requireFree(InstanceId machine, VolumeId volume) {
             requireRunning(machine);
-            if (provider.disksOf(machine).stream().anyMatch(other -> !other.id().equals(volume))) {
+            List<Disk> own = provider.disksOf(machine);
+            Instant now = environment.clock().instant();
+            if (own.isEmpty()
+                    && provider.machines().stream()
+                            .anyMatch(each ->
+                                    each.id().equals(machine) && each.lease().isBefore(now))) {
+                throw HedgerowException.of(Failure.WRONG_STATE, Inventory.silent(machine));
+            }
+            if (own.stream().anyMatch(other -> !other.id().equals(volume))) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
                         "The instance %s has another volume now: use another instance"
@@ -125,7 +146,7 @@ public final class Machines {
                                                 .call(
                                                         each.cell().number(),
                                                         CellAgent.GRAPHS,
-                                                        new CellAgent.After("")))
+                                                        new CellAgent.After("", false)))
                                 .isPresent();
                     });
             cells.membership().announce(each -> !each.isSilent());
@@ -166,7 +187,8 @@ public final class Machines {
                 provider.machines(),
                 provider.disks(),
                 provider.snapshots(),
-                context.read(context.cells().registry()::statuses));
+                context.read(context.cells().registry()::statuses),
+                context.environment().clock().instant());
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.VolumeId;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -65,6 +66,9 @@ public interface Provider {
      * @param zone empty for the provider's choice
      */
     void register(InstanceId id, Optional<String> zone, boolean wantsEmptyVolume);
+
+    /** Extends the lease of a waiting machine. A provider that sees processes end needs none. */
+    default void renew(InstanceId id, Instant lease) {}
 
     /** How long a machine gets to stop by itself. Other changes may take ten times as long. */
     Duration grace();

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives the volume of a one-node cell to a spare. Missing heartbeats do not prove that the old
@@ -37,8 +39,9 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
     /**
      * Numbers of graphs, and the first of each kind.
      *
-     * @param failed placed in the cell, but not on its volume
+     * @param failed placed in the cell, but not on its volume, or hibernated and unreadable
      * @param unplaced on the volume, but not placed in the cell
+     * @param problems what an operator has to repair
      */
     record Report(
             String cell,
@@ -48,7 +51,8 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
             int unplaced,
             List<String> updatedGraphs,
             List<String> failedGraphs,
-            List<String> unplacedGraphs) {}
+            List<String> unplacedGraphs,
+            List<String> problems) {}
 
     @Override
     public String kind() {
@@ -112,18 +116,18 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                                                 "updated",
                                                 Integer.toString(report.updated()),
                                                 "failed",
-                                                Integer.toString(report.failed()))));
-        if (report.failed() > 0) {
+                                                Integer.toString(report.failed()),
+                                                "problems",
+                                                String.join(". ", report.problems()))));
+        if (!report.problems().isEmpty()) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "%s serves %d graphs of the cell %s, but the volume %s lacks %d: %s. Restore them from a backup"
+                    "%s serves %d graphs of the cell %s. %s"
                             .formatted(
                                     to,
                                     report.updated(),
                                     request.cellName(),
-                                    volume,
-                                    report.failed(),
-                                    report.failedGraphs().stream().limit(10).toList()));
+                                    String.join(". ", report.problems())));
         }
         steps.output(report);
     }
@@ -160,32 +164,24 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
      */
     private Report compare(Request request, Poll poll) {
         Map<String, Placement> before = placed(request.cell());
-        var stored = new TreeSet<String>();
-        poll.untilStarted(
-                "%s does not list its graphs".formatted(request.to()),
-                () ->
-                        !stored.addAll(
-                                context.cells()
-                                        .link()
-                                        .call(
-                                                request.cell(),
-                                                CellAgent.GRAPHS,
-                                                new CellAgent.After(
-                                                        stored.isEmpty() ? "" : stored.last()))
-                                        .graphs()));
+        Set<String> stored = graphs(request, false, poll);
+        Machines.ArchiveCheck archive = checkArchive(request);
+        Set<String> usable = archive.unreadable().isEmpty() ? stored : graphs(request, true, poll);
         Map<String, Placement> after = placed(request.cell());
         var updated = new ArrayList<String>();
-        var failed = new ArrayList<String>();
+        var absent = new ArrayList<String>();
+        var asleep = new ArrayList<String>();
         after.forEach((id, row) -> {
-            if (stored.contains(id)) {
+            if (usable.contains(id)) {
                 updated.add(row.name());
             } else if (row.equals(before.get(id))
                     && row.state() == Placement.State.ACTIVE
                     && row.claim().isEmpty()) {
-                failed.add(row.name());
+                (stored.contains(id) ? asleep : absent).add(row.name());
             }
         });
         stored.removeIf(id -> before.containsKey(id) || after.containsKey(id));
+        List<String> failed = Stream.concat(absent.stream(), asleep.stream()).toList();
         return new Report(
                 request.cellName(),
                 request.to(),
@@ -194,7 +190,64 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                 stored.size(),
                 first(updated),
                 first(failed),
-                first(stored));
+                first(stored),
+                problems(request, archive, absent, asleep));
+    }
+
+    private Set<String> graphs(Request request, boolean awake, Poll poll) {
+        var found = new TreeSet<String>();
+        poll.untilStarted(
+                "%s does not list its graphs".formatted(request.to()),
+                () ->
+                        !found.addAll(
+                                context.cells()
+                                        .link()
+                                        .call(
+                                                request.cell(),
+                                                CellAgent.GRAPHS,
+                                                new CellAgent.After(
+                                                        found.isEmpty() ? "" : found.last(), awake))
+                                        .graphs()));
+        return found;
+    }
+
+    private Machines.ArchiveCheck checkArchive(Request request) {
+        try {
+            return context.cells().link().call(request.cell(), CellAgent.ARCHIVE, true);
+        } catch (HedgerowException e) {
+            // a bucket that drops packets outlasts the call, and must not prevent the alert
+            return new Machines.ArchiveCheck(
+                    List.of(),
+                    Optional.of("The check of its archive has failed: " + e.getMessage()));
+        }
+    }
+
+    private static List<String> problems(
+            Request request,
+            Machines.ArchiveCheck archive,
+            List<String> absent,
+            List<String> asleep) {
+        var problems = new ArrayList<String>();
+        if (!absent.isEmpty()) {
+            problems.add(
+                    "The volume %s lacks %d: %s. Restore them from a backup"
+                            .formatted(request.volume(), absent.size(), some(absent)));
+        }
+        if (!archive.missing().isEmpty()) {
+            problems.add(
+                    "The backups and archives of the cell need other settings: restart the instance with "
+                            + String.join(" ", archive.missing()));
+        }
+        if (!asleep.isEmpty()) {
+            problems.add(
+                    "%d hibernated graphs cannot wake: %s".formatted(asleep.size(), some(asleep)));
+        }
+        archive.unreadable().ifPresent(problems::add);
+        return problems;
+    }
+
+    private static List<String> some(List<String> names) {
+        return names.stream().sorted().limit(10).toList();
     }
 
     private static List<String> first(Collection<String> names) {

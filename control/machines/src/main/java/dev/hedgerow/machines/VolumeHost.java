@@ -1,5 +1,7 @@
 package dev.hedgerow.machines;
 
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +23,8 @@ import java.util.Optional;
 public final class VolumeHost {
     private static final System.Logger LOG = System.getLogger(VolumeHost.class.getName());
 
+    private static final Duration RENEWAL = Duration.ofSeconds(10);
+    private static final Duration LEASE = RENEWAL.multipliedBy(3);
     private final Provider provider;
     private final Path folder;
     private final Environment environment;
@@ -89,6 +94,8 @@ public final class VolumeHost {
      * @throws HedgerowException WRONG_STATE if it has several
      */
     public Mount await() {
+        Clock clock = environment.clock();
+        Deadline renewal = clock.deadline(Duration.ZERO);
         while (true) {
             try {
                 List<Disk> disks = provider.disksOf(id);
@@ -99,13 +106,17 @@ public final class VolumeHost {
                 if (mount.isPresent()) {
                     return mount.get();
                 }
+                if (renewal.passed(clock)) {
+                    provider.renew(id, clock.instant().plus(LEASE));
+                    renewal = clock.deadline(RENEWAL);
+                }
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.UNAVAILABLE) {
                     throw e;
                 }
                 LOG.log(System.Logger.Level.WARNING, e.getMessage());
             }
-            environment.clock().sleep(Poll.interval(provider));
+            clock.sleep(Poll.interval(provider));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
@@ -11,9 +12,14 @@ import dev.hedgerow.kernel.VolumeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -216,6 +222,60 @@ class AwsProviderTest {
             assertThat(place.toFile().getTotalSpace()).isGreaterThan(900L << 20);
         } finally {
             BlockDevice.run("sh", "-c", "umount \"$0\"; losetup --detach \"$0\"", device);
+        }
+    }
+
+    @Test
+    void spareWhoseProcessHasEndedIsNoSpare() throws IOException {
+        machine(ZONE);
+        Environment system = Environment.system();
+        var clock = new MortalClock();
+        var host =
+                new VolumeHost(
+                        provider(),
+                        folder,
+                        Optional.empty(),
+                        false,
+                        new Environment(clock, system.threads(), system.random()));
+        assertThatThrownBy(host::await).isInstanceOf(CancellationException.class);
+
+        List<Machine> all = provider().machines();
+        var atItsEnd = new Inventory("", all, List.of(), List.of(), List.of(), clock.instant());
+        var later =
+                new Inventory(
+                        "", all, List.of(), List.of(), List.of(), clock.instant().plusSeconds(30));
+        assertThat(atItsEnd.state(all.getFirst())).isEqualTo("spare");
+        assertThat(later.state(all.getFirst())).isEqualTo("silent");
+        assertThat(later.problems()).singleElement().asString().contains(host.id().value());
+        assertThat(provider().stop(host.id(), false)).as("silence is no proof of a stop").isFalse();
+    }
+
+    /** Advances only by {@link #sleep}, which ends its caller after a minute. */
+    private static final class MortalClock implements Clock {
+        private Duration age = Duration.ZERO;
+
+        @Override
+        public Instant instant() {
+            return Instant.EPOCH.plus(age);
+        }
+
+        @Override
+        public long nanos() {
+            return age.toNanos();
+        }
+
+        @Override
+        public void sleep(Duration duration) {
+            age = age.plus(duration);
+            if (age.toMinutes() > 0) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        public boolean await(Lock lock, Condition condition, Duration max) {
+            sleep(max);
+            return false;
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -73,7 +74,13 @@ class LocalProviderTest {
         give(volume, host.id(), 1);
         give(other, host.id(), 1);
         var all =
-                new Inventory("", provider().machines(), provider().disks(), List.of(), List.of());
+                new Inventory(
+                        "",
+                        provider().machines(),
+                        provider().disks(),
+                        List.of(),
+                        List.of(),
+                        Instant.EPOCH);
         assertThat(all.problems())
                 .singleElement()
                 .asString()

@@ -62,14 +62,14 @@ public record Volume(
      *
      * @param handle the provider's name for it
      * @param state {@code new} waits for an empty volume, and {@code spare} for that of another
-     *     instance
+     *     instance; {@code silent} runs, but its process does not wait
      */
     @SchemaName("ProviderInstance")
     public record Machine(
             String id,
             String handle,
             String zone,
-            @Constraint(oneOf = {"new", "spare", "attached", "stopped"}) String state,
+            @Constraint(oneOf = {"new", "spare", "silent", "attached", "stopped"}) String state,
             List<String> volumes,
             Optional<Operation> lastOperation) {}
 

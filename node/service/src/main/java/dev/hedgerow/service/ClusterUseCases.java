@@ -305,7 +305,9 @@ public final class ClusterUseCases {
     public Inventory inventory(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
         return machines.map(Machines::inventory)
-                .orElseGet(() -> new Inventory("none", List.of(), List.of(), List.of(), List.of()));
+                .orElseGet(() ->
+                        new Inventory(
+                                "none", List.of(), List.of(), List.of(), List.of(), Instant.EPOCH));
     }
 
     /** Starts a change of an instance or a volume. Runs in the control cell. */

@@ -1,6 +1,5 @@
 package dev.hedgerow.server.live;
 
-import dev.hedgerow.kernel.DurableFiles;
 import static dev.hedgerow.server.live.GraphTour.SHOP;
 import static dev.hedgerow.server.live.GraphTour.await;
 import static dev.hedgerow.server.live.GraphTour.done;
@@ -14,6 +13,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.SeaweedFs;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.ConfigurationReader;
@@ -340,29 +340,40 @@ final class ArchivesTest {
         }
     }
 
+    @Test
+    void cellIsRestoredFromABucketAfterItsDiskIsLost() throws Exception {
+        var flags = new ArrayList<>(List.of("--archive-location", "s3://lake/archive"));
+        try (var s3 = SeaweedFs.start(Files.createDirectory(folder.resolve("s3")))) {
+            flags.addAll(s3.flags());
+            try (var fleet = new LiveFleet(folder, flags, "east")) {
+                LiveServer east = fleet.cell("east");
+                fleet.create("shop", "east");
+                fleet.create("awake", "east");
+                hibernate(east);
+                done(east, east.post("/v1/backups", null));
+                ok(query(east, "awake", "CREATE (:Town {code: 'second'})"));
+                JsonNode second = done(east, east.post("/v1/backups", null));
+                assertThat(second.get("uploadedBytes").asLong())
+                        .isPositive()
+                        .isLessThan(second.get("bytes").asLong());
+                ok(query(east, "awake", "CREATE (:Town {code: 'lost'})"));
+                fleet.stop("east");
+                Path data = folder.resolve("east/data");
+                DurableFiles.delete(data);
 
-@Test void cellIsRestoredFromABucketAfterItsDiskIsLost() throws Exception {
-var flags = new ArrayList<>(List.of("--archive-location", "s3://lake/archive"));
-try (var s3 = SeaweedFs.start(Files.createDirectory(folder.resolve("s3")))) { flags.addAll(s3.flags());
-try (var fleet = new LiveFleet(folder, flags, "east")) {
-LiveServer east = fleet.cell("east");
-fleet.create("shop", "east"); fleet.create("awake", "east"); hibernate(east);
-done(east, east.post("/v1/backups", null));
-ok(query(east, "awake", "CREATE (:Town {code: 'second'})"));
-JsonNode second = done(east, east.post("/v1/backups", null));
-assertThat(second.get("uploadedBytes").asLong()).isPositive().isLessThan(second.get("bytes").asLong());
-ok(query(east, "awake", "CREATE (:Town {code: 'lost'})"));
-fleet.stop("east");
-Path data = folder.resolve("east/data");
-DurableFiles.delete(data);
+                TransferUseCases.fetch(
+                        ConfigurationReader.read(flags, Map.of()).egress().archive(),
+                        "east",
+                        Optional.empty(),
+                        folder.resolve("fetched"));
+                RestoredDataFolder.restore(folder.resolve("fetched"), data, false);
+                Files.writeString(data.resolve("token"), fleet.control().token());
+                fleet.start("east");
 
-TransferUseCases.fetch(ConfigurationReader.read(flags, Map.of()).egress().archive(), "east", Optional.empty(), folder.resolve("fetched"));
-RestoredDataFolder.restore(folder.resolve("fetched"), data, false);
-Files.writeString(data.resolve("token"), fleet.control().token());
-fleet.start("east");
-
-assertThat(towns(fleet.control(), "awake")).isEqualTo("awake second");
-assertThat(isHibernated(fleet.control())).isTrue();
-assertThat(towns(fleet.control(), "shop")).isEqualTo("shop");
-}}}
+                assertThat(towns(fleet.control(), "awake")).isEqualTo("awake second");
+                assertThat(isHibernated(fleet.control())).isTrue();
+                assertThat(towns(fleet.control(), "shop")).isEqualTo("shop");
+            }
+        }
+    }
 }

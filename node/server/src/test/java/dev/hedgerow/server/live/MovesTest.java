@@ -425,36 +425,48 @@ final class MovesTest {
                 .contains("backups of the cell east");
     }
 
+    private Path backUpEast(String name) {
+        Path backup = folder.resolve(name);
+        ok(fleet.cell("east").post("/v1/backup", Map.of("folder", backup.toString())));
+        return backup;
+    }
 
-private Path backUpEast(String name) { Path backup = folder.resolve(name);
-ok(fleet.cell("east").post("/v1/backup", Map.of("folder", backup.toString()))); return backup; }
+    private void restoreEast(Path backup) throws IOException {
+        fleet.stop("east");
+        Path lost =
+                Files.move(
+                        folder.resolve("east/data"),
+                        folder.resolve("before-" + backup.getFileName()));
+        RestoredDataFolder.restore(backup, folder.resolve("east/data"), false);
+        Files.copy(lost.resolve("token"), folder.resolve("east/data/token"));
+        fleet.start("east");
+    }
 
-private void restoreEast(Path backup) throws IOException { fleet.stop("east");
-Path lost = Files.move(folder.resolve("east/data"), folder.resolve("before-" + backup.getFileName()));
-RestoredDataFolder.restore(backup, folder.resolve("east/data"), false); Files.copy(lost.resolve("token"), folder.resolve("east/data/token")); fleet.start("east"); }
+    private String repair() {
+        return done(control, control.post("/v1/fleet/reconcile", Map.of("apply", true))).toString();
+    }
 
-private String repair() { return done(control, control.post("/v1/fleet/reconcile", Map.of("apply", true))).toString(); }
+    @Test
+    void F10_graphsThatWereFreedAsMissingReturnWithANewerBackup() throws IOException {
+        fleet.create("parent", "east");
+        Path older = backUpEast("older");
+        String shop = "restored/" + fleet.create("shop", "east");
+        String child = ok(fleet.create("child", Map.of("parent", "parent"))).text("id");
+        ok(query(control, "child", "CREATE (:Town {code: 'kept'})"));
+        Path newer = backUpEast("newer");
+        restoreEast(older);
+        assertThat(repair()).contains("free its name");
+        ok(fleet.create("shop", Map.of("cell", "west")));
+        move("parent", "west");
 
-@Test void F10_graphsThatWereFreedAsMissingReturnWithANewerBackup() throws IOException {
-fleet.create("parent", "east");
-Path older = backUpEast("older");
-String shop = "restored/" + fleet.create("shop", "east");
-String child = ok(fleet.create("child", Map.of("parent", "parent"))).text("id");
-ok(query(control, "child", "CREATE (:Town {code: 'kept'})"));
-Path newer = backUpEast("newer");
-restoreEast(older);
-assertThat(repair()).contains("free its name");
-ok(fleet.create("shop", Map.of("cell", "west")));
-move("parent", "west");
+        restoreEast(newer);
 
-restoreEast(newer);
-
-assertThat(towns(fleet.cell("east"), shop)).isEqualTo("shop");
-assertThat(fleet.all()).allMatch(node -> towns(node, "shop").isEmpty());
-assertThat(repair()).contains("was freed as 'shop'", "\"open\":0");
-assertThat(towns(control, shop)).isEqualTo("shop");
-ok(control.post("/v1/graphs/" + child + "/rename", Map.of("name", "child")));
-move("child", "control");
-assertThat(towns(control, "child")).isEqualTo("kept");
-}
+        assertThat(towns(fleet.cell("east"), shop)).isEqualTo("shop");
+        assertThat(fleet.all()).allMatch(node -> towns(node, "shop").isEmpty());
+        assertThat(repair()).contains("was freed as 'shop'", "\"open\":0");
+        assertThat(towns(control, shop)).isEqualTo("shop");
+        ok(control.post("/v1/graphs/" + child + "/rename", Map.of("name", "child")));
+        move("child", "control");
+        assertThat(towns(control, "child")).isEqualTo("kept");
+    }
 }

@@ -77,6 +77,7 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
      */
     public void schedule(String id, Origin origin) {
         owner = id;
+        ArchiveSettings.record(parts.store(), id, archive);
         var schedules = new Schedules(parts.operations());
         if (archive.backupInterval().isPresent()) {
             var _ =

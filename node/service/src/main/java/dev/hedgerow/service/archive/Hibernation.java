@@ -2,6 +2,7 @@ package dev.hedgerow.service.archive;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Location;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;
@@ -91,6 +92,17 @@ public final class Hibernation {
     /** Empty unless the graph is hibernated. */
     public static Optional<Outline> outline(Reader reader, GraphId graph) {
         return SLEEPERS.find(reader, graph.value()).map(Sleeper::outline);
+    }
+
+    /**
+     * Reads the index of one hibernated graph, which finds a wrong address or key.
+     *
+     * @throws HedgerowException those of {@link Location}
+     */
+    public static void probe(Store store, Egress.Archive archive) {
+        SLEEPERS.all(store).values().stream()
+                .findFirst()
+                .ifPresent(row -> new ArchiveFiles(archive.open(row.directory())).readPlain(INDEX));
     }
 
     /** The graphs that this node has woken. */

@@ -1,13 +1,18 @@
 package dev.hedgerow.service.cell;
 
+import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.machines.Machines;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
+import dev.hedgerow.service.archive.ArchiveSettings;
+import dev.hedgerow.service.archive.Hibernation;
 import dev.hedgerow.service.automation.EventType;
 import dev.hedgerow.service.retention.Copies;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,5 +50,22 @@ public record MachineLayers(ServiceDependencies parts, String operator) implemen
     @Override
     public void replaced(Transaction tx, Map<String, String> details) {
         parts.events().emit(tx, operator, Optional.empty(), EventType.INSTANCE_REPLACED, details);
+    }
+
+    @Override
+    public boolean isHibernated(Reader reader, GraphId graph) {
+        return Hibernation.outline(reader, graph).isPresent();
+    }
+
+    @Override
+    public Machines.ArchiveCheck checkArchive() {
+        Egress.Archive archive = parts.egress().archive();
+        List<String> missing = ArchiveSettings.missing(parts.store(), archive);
+        try {
+            Hibernation.probe(parts.store(), archive);
+            return new Machines.ArchiveCheck(missing, Optional.empty());
+        } catch (HedgerowException e) {
+            return new Machines.ArchiveCheck(missing, Optional.of(String.valueOf(e.getMessage())));
+        }
     }
 }

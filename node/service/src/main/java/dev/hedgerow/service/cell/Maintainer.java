@@ -243,8 +243,7 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
                 deferred++;
                 return;
             }
-            Optional<Placement> registered =
-                    row.filter(each -> each.state().isStored());
+            Optional<Placement> registered = row.filter(each -> each.state().isStored());
             String subject =
                     "graph %s (%s)"
                             .formatted(
@@ -286,9 +285,15 @@ public final class Maintainer implements OperationType<Maintainer.Request> {
             }
         }
 
-        private static String unregistered(Optional<Placement> tombstone) { return ", but not registered" + tombstone.filter(row -> row.state() == Placement.State.FREED).map(row -> ": it was freed as '%s'".formatted(row.name())).orElse(""); }
+        private static String unregistered(Optional<Placement> tombstone) {
+            return ", but not registered"
+                    + tombstone
+                            .filter(row -> row.state() == Placement.State.FREED)
+                            .map(row -> ": it was freed as '%s'".formatted(row.name()))
+                            .orElse("");
+        }
 
-private String describe(Placement.State state, String name, int cell, long epoch) {
+        private String describe(Placement.State state, String name, int cell, long epoch) {
             return "'%s', %s in %s at epoch %d"
                     .formatted(
                             name,

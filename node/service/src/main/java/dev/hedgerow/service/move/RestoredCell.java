@@ -168,7 +168,9 @@ public final class RestoredCell {
      */
     private void follow(List<Placement> rows) {
         for (Placement row : rows) {
-            if (row.state() == Placement.State.FREED) { keep(row); } else if (!row.state().isLive()) {
+            if (row.state() == Placement.State.FREED) {
+                keep(row);
+            } else if (!row.state().isLive()) {
                 parts.store()
                         .transact(tx -> {
                             deletion.repeat(
@@ -193,11 +195,21 @@ public final class RestoredCell {
         renamed.forEach(row -> parts.graphs().rename(row.graph(), row.name()));
     }
 
+    /** This can be the last copy. Its name is free in the registry, so it must not answer to it. */
+    private void keep(Placement freed) {
+        String name = spareName(freed);
+        if (!parts.graphs().entry(freed.graph()).name().equals(name)) {
+            parts.graphs().rename(freed.graph(), name);
+        }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The backup has the missing graph {0} of the tenant {1}, now named {2}. Run ''hedgerow fleet reconcile --apply'', then rename it",
+                freed.name(),
+                freed.tenant(),
+                name);
+    }
 
-/** This can be the last copy. Its name is free in the registry, so it must not answer to it. */
-private void keep(Placement freed) { String name = spareName(freed);
-if (!parts.graphs().entry(freed.graph()).name().equals(name)) { parts.graphs().rename(freed.graph(), name); }
-LOG.log(System.Logger.Level.WARNING, "The backup has the missing graph {0} of the tenant {1}, now named {2}. Run ''hedgerow fleet reconcile --apply'', then rename it", freed.name(), freed.tenant(), name); }
-
-private static String spareName(Placement row) { return "restored/" + row.graph(); }
+    private static String spareName(Placement row) {
+        return "restored/" + row.graph();
+    }
 }

@@ -260,4 +260,37 @@ final class ReplacementTest {
         assertThatThrownBy(this::F5_F6_F7_pausedInstanceIsStoppedBeforeASlowSpareGetsItsVolume)
                 .hasMessageContaining("the end of the old instance");
     }
+
+    @Test
+    @LongTier
+    void spareWithoutTheArchiveSettingsOfItsCellIsReported() throws Exception {
+        old.close();
+        old.addFlags(List.of("--backup-interval", "6h"));
+        old.start();
+        run("graph", "create", "awake", "--cell", "east");
+        run("graph", "hibernate", "shop");
+        PackagedNode wrong = node("wrong", "--on-volume");
+        wrong.addFlags(
+                List.of(
+                        "--archive-location",
+                        Files.createDirectory(archives.resolve("other")).toString()));
+        String wrongId = begin(wrong, "spare");
+
+        Operation failed = ended(replace(oldId));
+
+        assertThat(failed.succeeded()).as("%s", failed).isFalse();
+        assertThat(failed.failure().orElseThrow().detail())
+                .contains("cannot wake: [shop]", "archive-location " + archives, "backup-interval");
+        assertThat(alerts.take())
+                .contains("\"updated\":\"1\"", "\"failed\":\"1\"", "backup-interval");
+
+        String idleId = begin(node("without-backups", "--on-volume"), "spare");
+        assertThat(ended(replace(wrongId)).failure().orElseThrow().detail())
+                .contains("backup-interval")
+                .doesNotContain("cannot wake", "archive-location");
+
+        begin(old, "spare");
+        succeed(replace(idleId));
+        assertServed();
+    }
 }

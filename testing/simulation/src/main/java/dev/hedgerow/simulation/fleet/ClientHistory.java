@@ -53,8 +53,7 @@ final class ClientHistory {
         List<GraphRecord> known =
                 graphs.stream()
                         .filter(each ->
-                                each.acknowledged != null
-                                        && each.acknowledged.state().isStored())
+                                each.acknowledged != null && each.acknowledged.state().isStored())
                         .toList();
         return known.isEmpty()
                 ? Optional.empty()

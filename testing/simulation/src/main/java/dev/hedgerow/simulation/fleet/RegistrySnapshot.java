@@ -67,9 +67,12 @@ record RegistrySnapshot(
             long changed,
             CommitTimestamp written) {
         boolean isLive() {
-            return !state.equals("DELETED") && isStored(); }
+            return !state.equals("DELETED") && isStored();
+        }
 
-boolean isStored() { return !state.equals("FREED") && !state.equals("PURGED"); }
+        boolean isStored() {
+            return !state.equals("FREED") && !state.equals("PURGED");
+        }
 
         Set<String> names() {
             var names = new TreeSet<String>(isLive() ? Set.of(name) : Set.of());
