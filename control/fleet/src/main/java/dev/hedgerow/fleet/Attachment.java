@@ -1,6 +1,5 @@
 package dev.hedgerow.fleet;
 
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import java.nio.file.Path;
@@ -10,11 +9,4 @@ import java.nio.file.Path;
  *
  * @param root the volume's folder
  */
-public record Attachment(VolumeId volume, InstanceId instance, long epoch, Path root) {
-    static final String GRAPHS = "graphs";
-
-    /** The folder for the files of a graph. It may not exist. */
-    public Path folder(GraphId graph) {
-        return root.resolve(GRAPHS).resolve(graph.value());
-    }
-}
+public record Attachment(VolumeId volume, InstanceId instance, long epoch, Path root) {}

@@ -147,32 +147,17 @@ public final class Fleet implements AutoCloseable {
         return volumeLifecycle.register(id, spec);
     }
 
-    /** Reserves an available volume for an instance. No other instance can attach it. */
-    public Volume claim(VolumeId id, InstanceId intended) {
-        return volumeLifecycle.claim(id, intended);
-    }
-
     /**
      * Attaches a volume to this process: raises its epoch, calls the provider, and records the
      * result. Can be repeated after a crash at any point, and after each restart.
      *
      * @throws dev.hedgerow.kernel.HedgerowException STALE_EPOCH if a newer incarnation of the
      *     instance has joined, or the volume was attached again meanwhile; LOCKED if another
-     *     instance or process has attached or claimed it; VOLUME_NOT_FOUND if the disk does not
-     *     exist, because this method never creates one
+     *     instance or process has attached it; VOLUME_NOT_FOUND if the disk does not exist, because
+     *     this method never creates one
      */
     public Volume attach(VolumeId id, Instance node) {
         return volumeLifecycle.attach(id, node);
-    }
-
-    /** Detaches a volume, in three steps like {@link #attach}. Idempotent. */
-    public Volume detach(VolumeId id, Instance node) {
-        return volumeLifecycle.detach(id, node);
-    }
-
-    /** Marks whether a volume is being expanded. */
-    public Volume expanding(VolumeId id, boolean expanding) {
-        return volumeLifecycle.expanding(id, expanding);
     }
 
     /** Measures a volume that this process has attached, and records its space. */
@@ -212,8 +197,8 @@ public final class Fleet implements AutoCloseable {
     }
 
     /** The live volumes of an instance, by index. */
-    public InstanceVolumes volumesOf(InstanceId id) {
-        return store.transact(tx -> InstanceVolumes.of(id, VolumeRows.of(tx, id)));
+    public List<Volume> volumesOf(InstanceId id) {
+        return store.transact(tx -> VolumeRows.of(tx, id));
     }
 
     /**
@@ -239,12 +224,11 @@ public final class Fleet implements AutoCloseable {
     public List<String> discrepancies() {
         var found = new ArrayList<>(volumeLifecycle.discrepancies());
         for (Instance instance : instances(Page.Request.first(Page.Request.LIMIT_MAX)).items()) {
-            if (volumesOf(instance.id()) instanceof InstanceVolumes.Several several) {
+            List<Volume> own = volumesOf(instance.id());
+            if (own.size() > 1) {
                 found.add(
                         "The instance %s has several volumes: %s"
-                                .formatted(
-                                        instance.id(),
-                                        several.all().stream().map(Volume::id).toList()));
+                                .formatted(instance.id(), own.stream().map(Volume::id).toList()));
             }
         }
         return found;

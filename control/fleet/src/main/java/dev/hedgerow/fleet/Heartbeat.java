@@ -6,7 +6,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -26,7 +25,6 @@ public final class Heartbeat implements AutoCloseable {
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
     private boolean closed;
-    private Optional<HedgerowException> trouble = Optional.empty();
 
     Heartbeat(
             Fleet fleet,
@@ -44,43 +42,19 @@ public final class Heartbeat implements AutoCloseable {
         environment.threads().startDedicated("presence-" + node.id(), this::beats);
     }
 
-    /** The error of the last heartbeat, if it failed. */
-    public Optional<HedgerowException> trouble() {
-        mutex.lock();
-        try {
-            return trouble;
-        } finally {
-            mutex.unlock();
-        }
-    }
-
     private void beats() {
         do {
-            Optional<HedgerowException> failure = beat();
-            if (failure.map(HedgerowException::failure).equals(Optional.of(Failure.STALE_EPOCH))) {
-                deposed.run();
-                return;
+            try {
+                fleet.renew(node, heard.get());
+                fleet.reportSpaces();
+                fleet.markUnresponsive(Fleet.SILENCE);
+            } catch (HedgerowException e) {
+                if (e.failure() == Failure.STALE_EPOCH) {
+                    deposed.run();
+                    return;
+                }
             }
         } while (rested());
-    }
-
-    private Optional<HedgerowException> beat() {
-        Optional<HedgerowException> failure = Optional.empty();
-        try {
-            fleet.renew(node, heard.get());
-            fleet.reportSpaces();
-            fleet.markUnresponsive(Fleet.SILENCE);
-
-        } catch (HedgerowException e) {
-            failure = Optional.of(e);
-        }
-        mutex.lock();
-        try {
-            trouble = failure;
-        } finally {
-            mutex.unlock();
-        }
-        return failure;
     }
 
     private boolean rested() {

@@ -3,7 +3,6 @@ package dev.hedgerow.fleet;
 import dev.hedgerow.fleet.registry.VolumeManifest;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * vo_.../manifest.json      epoch and holder, see VolumeManifest
  * vo_.../lock               locked by the process that has it attached; a killed process loses it
- * vo_.../graphs/gr_.../     all of a graph
  * </pre>
  */
 public final class LocalVolumes implements VolumeProvider {
@@ -38,16 +36,15 @@ public final class LocalVolumes implements VolumeProvider {
 
     private final Path root;
     private final ReentrantLock mutex = new ReentrantLock();
-    private final Map<VolumeId, OpenLock> held = new TreeMap<>();
+
+    /** The open lock files. Closing any other channel of such a file would release its lock. */
+    private final Map<VolumeId, FileChannel> held = new TreeMap<>();
 
     /** Creates the root folder if it does not exist. */
     public LocalVolumes(Path root) {
         this.root = root.toAbsolutePath().normalize();
         DurableFiles.make(this.root);
     }
-
-    /** The open lock file. Closing any other channel of this file would release the lock. */
-    private record OpenLock(Attachment attachment, FileChannel channel) {}
 
     @Override
     public String name() {
@@ -87,8 +84,8 @@ public final class LocalVolumes implements VolumeProvider {
             Path folder = folder(volume);
             VolumeManifest before = VolumeManifest.read(folder, volume);
             refuseOlder(folder, before, instance, epoch);
-            OpenLock mine = held.get(volume);
-            FileChannel channel = mine == null ? locked(folder, volume) : mine.channel();
+            FileChannel mine = held.get(volume);
+            FileChannel channel = mine == null ? locked(folder, volume) : mine;
             try {
                 // the previous holder of the lock may have raised the epoch
                 refuseOlder(folder, VolumeManifest.read(folder, volume), instance, epoch);
@@ -99,9 +96,8 @@ public final class LocalVolumes implements VolumeProvider {
                 }
                 throw e;
             }
-            var attachment = new Attachment(volume, instance, epoch, folder);
-            held.put(volume, new OpenLock(attachment, channel));
-            return attachment;
+            held.put(volume, channel);
+            return new Attachment(volume, instance, epoch, folder);
         } finally {
             mutex.unlock();
         }
@@ -161,41 +157,11 @@ public final class LocalVolumes implements VolumeProvider {
     }
 
     @Override
-    public void detach(VolumeId volume, long epoch) {
-        mutex.lock();
-        try {
-            Path folder = folder(volume);
-            VolumeManifest manifest = VolumeManifest.read(folder, volume);
-            if (manifest.epoch() > epoch) {
-                throw HedgerowException.of(
-                        Failure.STALE_EPOCH,
-                        ("volume %s was attached again under epoch %d, so "
-                                        + "that it is not detached under %d")
-                                .formatted(volume, manifest.epoch(), epoch));
-            }
-            OpenLock mine = held.get(volume);
-            if (mine != null) {
-                // keeps the lock until the manifest on the disk names no holder
-                new VolumeManifest(volume, manifest.epoch(), Optional.empty()).write(folder);
-                held.remove(volume);
-                unlock(mine.channel(), folder);
-            }
-        } finally {
-            mutex.unlock();
-        }
-    }
-
-    @Override
     public VolumeDescription describe(VolumeId volume) {
         Path folder = folder(volume);
         VolumeManifest manifest = VolumeManifest.read(folder, volume);
-        List<GraphId> graphs =
-                DurableFiles.names(folder.resolve(Attachment.GRAPHS)).stream()
-                        .filter(GraphId::matches)
-                        .map(GraphId::new)
-                        .toList();
-        return new VolumeDescription(
-                volume, manifest.epoch(), manifest.instance(), graphs, space(volume));
+
+        return new VolumeDescription(volume, manifest.epoch(), manifest.instance());
     }
 
     @Override
@@ -211,45 +177,6 @@ public final class LocalVolumes implements VolumeProvider {
         }
     }
 
-    @Override
-    public List<VolumeId> volumes() {
-        return DurableFiles.names(root).stream()
-                .filter(VolumeId::matches)
-                .filter(name -> Files.exists(root.resolve(name).resolve(VolumeManifest.FILE)))
-                .map(VolumeId::new)
-                .toList();
-    }
-
-    @Override
-    public void deleteIfEmpty(VolumeId volume) {
-        mutex.lock();
-        try {
-            Path folder = folder(volume);
-            VolumeManifest.read(folder, volume);
-            List<String> graphs = DurableFiles.names(folder.resolve(Attachment.GRAPHS));
-            if (!graphs.isEmpty()) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE,
-                        "volume %s at %s holds %d graphs; remove or move them first"
-                                .formatted(volume, folder, graphs.size()));
-            }
-            if (held.containsKey(volume)) {
-                throw HedgerowException.of(
-                        Failure.LOCKED,
-                        "volume %s at %s is attached here; detach it first"
-                                .formatted(volume, folder));
-            }
-            FileChannel channel = locked(folder, volume);
-            try {
-                DurableFiles.delete(folder);
-            } finally {
-                unlock(channel, folder);
-            }
-        } finally {
-            mutex.unlock();
-        }
-    }
-
     private Path folder(VolumeId volume) {
         return root.resolve(volume.value());
     }
@@ -258,7 +185,7 @@ public final class LocalVolumes implements VolumeProvider {
     public void close() {
         mutex.lock();
         try {
-            held.forEach((volume, mine) -> unlock(mine.channel(), folder(volume)));
+            held.forEach((volume, mine) -> unlock(mine, folder(volume)));
             held.clear();
         } finally {
             mutex.unlock();

@@ -2,12 +2,11 @@ package dev.hedgerow.fleet;
 
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
-import java.util.List;
 
 /**
- * Interface to the disks of a fleet: creates, attaches and detaches volumes. A provider does not
- * know the registry. It keeps a manifest on each volume and refuses callers with an older epoch
- * than the manifest's.
+ * Interface to the disks of a fleet: creates and attaches volumes. A provider does not know the
+ * registry. It keeps a manifest on each volume and refuses callers with an older epoch than the
+ * manifest's.
  *
  * <p>All methods fail with INPUT_OUTPUT or DISK_FULL if the disk does, with VOLUME_NOT_FOUND if the
  * volume does not exist, and with CORRUPT if its manifest cannot be read. The message contains the
@@ -33,27 +32,9 @@ public interface VolumeProvider extends AutoCloseable {
      */
     Attachment attach(VolumeId volume, InstanceId instance, long epoch);
 
-    /**
-     * Detaches the volume. Does nothing if this process has not attached it.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException STALE_EPOCH if it was attached again since
-     */
-    void detach(VolumeId volume, long epoch);
-
     VolumeDescription describe(VolumeId volume);
 
     VolumeSpace space(VolumeId volume);
-
-    /** All volumes, ordered. */
-    List<VolumeId> volumes();
-
-    /**
-     * Deletes a volume that has no graph and is not attached.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE if it has a graph, LOCKED if it is
-     *     attached
-     */
-    void deleteIfEmpty(VolumeId volume);
 
     /** Releases every volume of this process, as the end of the process would. */
     @Override

@@ -1,18 +1,13 @@
 package dev.hedgerow.fleet;
 
-/** The lifecycle state of a volume. Expansion is a separate flag. */
+/** The lifecycle state of a volume. */
 public enum VolumeState {
-    /** Not attached and not reserved. */
+    /** Not attached. */
     AVAILABLE,
-    /** Reserved for the intended instance. */
-    CLAIMED,
     /** The epoch is raised, and the provider attaches the volume. */
     ATTACHING,
     /** Attached, and the volume's manifest has its epoch. */
     ATTACHED,
-    DETACHING,
-    /** The disk is lost. Its graphs must be rebuilt on another volume. */
-    LOST,
     RETIRED;
 
     /**
@@ -21,16 +16,8 @@ public enum VolumeState {
      */
     static final Transitions<VolumeState> TRANSITIONS =
             Transitions.of(VolumeState.class)
-                    .from(AVAILABLE, CLAIMED, LOST, RETIRED)
-                    .from(CLAIMED, AVAILABLE, ATTACHING, LOST)
-                    .from(ATTACHING, ATTACHING, ATTACHED, DETACHING, LOST)
-                    .from(ATTACHED, ATTACHING, DETACHING, LOST)
-                    .from(DETACHING, AVAILABLE, LOST)
-                    .from(LOST, AVAILABLE, RETIRED)
+                    .from(AVAILABLE, ATTACHING)
+                    .from(ATTACHING, AVAILABLE, ATTACHING, ATTACHED, RETIRED)
+                    .from(ATTACHED, AVAILABLE, ATTACHING, RETIRED)
                     .build();
-
-    /** Whether an instance has the volume, or is attaching or detaching it. */
-    boolean live() {
-        return this == ATTACHING || this == ATTACHED || this == DETACHING;
-    }
 }

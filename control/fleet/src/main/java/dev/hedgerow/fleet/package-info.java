@@ -12,11 +12,9 @@
  * <pre>
  * ("instance", instance)                     the row of an instance
  * ("beat", instance)                         its last heartbeat, in no transaction's way
- * ("tier-instance", tier, instance)          index
  * ("volume", volume)                         the row of a volume
  * ("space", volume)                          size and free bytes as last reported
- * ("tier-volume", tier, volume)              index
- * ("instance-volume", instance, volume)      index: attaching, attached or detaching there
+ * ("instance-volume", instance, volume)      index: attaching or attached there
  * </pre>
  *
  * <p>The epoch of a volume is a fencing token (Burrows, "The Chubby Lock Service", OSDI 2006,

@@ -59,10 +59,8 @@ class AttachTest {
         assertThat(testFleet.volumes.describe(volume).epoch()).isEqualTo(2);
         assertThat(testFleet.volumes.describe(volume).instance()).contains(node.id());
 
-        assertThat(testFleet.fleet.detach(volume, node).state()).isEqualTo(VolumeState.AVAILABLE);
-        assertThat(testFleet.fleet.detach(volume, node).state()).isEqualTo(VolumeState.AVAILABLE);
-        assertThat(testFleet.volumes.describe(volume).instance()).isEmpty();
         Instance other = testFleet.join();
+        testFleet.fleet.takeOver(volume, other.id());
         assertThat(testFleet.fleet.attach(volume, other).epoch()).isEqualTo(3);
         assertThat(refused(Failure.LOCKED, () -> testFleet.fleet.attach(volume, node)))
                 .contains(other.id().value());
@@ -74,12 +72,7 @@ class AttachTest {
         VolumeId volume = testFleet.register(TestFleet.SMALL);
         Fleet dying = dying(step);
 
-        assertThatThrownBy(
-                        () -> {
-                            dying.attach(volume, node);
-                            dying.detach(volume, node);
-                        })
-                .isInstanceOf(TestFleet.Killed.class);
+        assertThatThrownBy(() -> dying.attach(volume, node)).isInstanceOf(TestFleet.Killed.class);
         testFleet.crash(step.name().length());
         Invariants.check(testFleet.store);
 
@@ -105,7 +98,6 @@ class AttachTest {
         assertThat(testFleet.fleet.folder(after)).isNotNull();
         refused(Failure.STALE_EPOCH, () -> testFleet.fleet.folder(before));
         refused(Failure.STALE_EPOCH, () -> testFleet.fleet.attach(volume, node));
-        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.detach(volume, node));
     }
 
     @Test
@@ -123,19 +115,6 @@ class AttachTest {
 
         assertThat(testFleet.fleet.volume(volume).epoch()).isEqualTo(2);
         assertThat(testFleet.fleet.volume(volume).state()).isEqualTo(VolumeState.ATTACHED);
-    }
-
-    @Test
-    void claimedVolumeIsForTheIntendedInstance() {
-        VolumeId volume = testFleet.register(TestFleet.SMALL);
-        Instance other = testFleet.join();
-        assertThat(testFleet.fleet.claim(volume, node.id()).intended()).contains(node.id());
-        testFleet.fleet.claim(volume, node.id());
-
-        refused(Failure.LOCKED, () -> testFleet.fleet.claim(volume, other.id()));
-        refused(Failure.LOCKED, () -> testFleet.fleet.attach(volume, other));
-        assertThat(testFleet.fleet.attach(volume, node).intended()).isEmpty();
-        refused(Failure.WRONG_STATE, () -> testFleet.fleet.claim(volume, node.id()));
     }
 
     @Test
@@ -169,32 +148,17 @@ class AttachTest {
     }
 
     @Test
-    void F2_noneOneSeveralAndExpandingAreToldApart() {
-        assertThat(testFleet.fleet.volumesOf(node.id()))
-                .isEqualTo(new InstanceVolumes.None(node.id()));
-        refused(Failure.VOLUME_NOT_FOUND, () -> testFleet.fleet.volumesOf(node.id()).only());
-
+    void F2_severalVolumesOfAnInstanceAreReported() {
+        assertThat(testFleet.fleet.volumesOf(node.id())).isEmpty();
         VolumeId first = testFleet.attached(TestFleet.SMALL, node);
-        Volume volume = testFleet.fleet.volume(first);
         assertThat(testFleet.fleet.volumesOf(node.id()))
-                .isEqualTo(new InstanceVolumes.One(node.id(), volume));
-        assertThat(testFleet.fleet.volumesOf(node.id()).only()).isEqualTo(volume);
-
-        testFleet.fleet.expanding(first, true);
-        assertThat(testFleet.fleet.volumesOf(node.id()))
-                .isInstanceOf(InstanceVolumes.Expansion.class);
-        assertThat(refused(Failure.WRONG_STATE, () -> testFleet.fleet.volumesOf(node.id()).only()))
-                .contains("expanded");
-
+                .containsExactly(testFleet.fleet.volume(first));
+        assertThat(testFleet.fleet.discrepancies()).isEmpty();
         VolumeId second = testFleet.attached(TestFleet.SMALL, node);
-        assertThat(testFleet.fleet.volumesOf(node.id()))
-                .isInstanceOf(InstanceVolumes.Several.class);
-        assertThat(refused(Failure.WRONG_STATE, () -> testFleet.fleet.volumesOf(node.id()).only()))
+        assertThat(testFleet.fleet.discrepancies())
+                .singleElement()
+                .asString()
                 .contains(first.value(), second.value());
-
-        testFleet.fleet.detach(first, node);
-        assertThat(testFleet.fleet.volumesOf(node.id()).only().id()).isEqualTo(second);
-        assertThat(testFleet.fleet.volumesOf(testFleet.join().id()).all()).isEmpty();
     }
 
     @Test
@@ -205,10 +169,10 @@ class AttachTest {
             return ids.size();
         });
 
-        assertThat(testFleet.fleet.volumesOf(node.id()).all())
+        assertThat(testFleet.fleet.volumesOf(node.id()))
                 .extracting(Volume::id)
                 .containsExactlyElementsOf(ids.stream().sorted().toList());
-        assertThat(testFleet.fleet.volumesOf(testFleet.join().id()).all()).isEmpty();
+        assertThat(testFleet.fleet.volumesOf(testFleet.join().id())).isEmpty();
         Page<Volume> first = testFleet.fleet.volumes(Page.Request.first(1000));
         Page<Volume> second = testFleet.fleet.volumes(new Page.Request(1000, first.next()));
         assertThat(first.items()).isSortedAccordingTo(Comparator.comparing(Volume::id));
@@ -218,12 +182,6 @@ class AttachTest {
 
     private Volume attachedRow(VolumeId id) {
         return new Volume(
-                id,
-                TestFleet.in(TestFleet.SMALL),
-                VolumeState.ATTACHED,
-                false,
-                Optional.of(node.id()),
-                Optional.empty(),
-                1);
+                id, TestFleet.in(TestFleet.SMALL), VolumeState.ATTACHED, Optional.of(node.id()), 1);
     }
 }

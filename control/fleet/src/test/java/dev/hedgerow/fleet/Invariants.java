@@ -2,10 +2,8 @@ package dev.hedgerow.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.Keys;
 import dev.hedgerow.fleet.registry.VolumeRows;
-import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
@@ -42,22 +40,13 @@ final class Invariants {
     }
 
     private static void expect(Reader reader, Key key, Set<Key> expected) {
-        String id = Keys.last(key);
-        switch (key.tuple().string(0)) {
-            case "volume" -> {
-                Volume volume = VolumeRows.require(reader, new VolumeId(id));
-                expected.add(Keys.tierVolume(volume.spec().tier(), volume.id()));
-                volume.instance()
-                        .ifPresent(by -> expected.add(Keys.instanceVolume(by, volume.id())));
-                assertThat(volume.instance().isPresent()).isEqualTo(volume.state().live());
-            }
-            case "instance" -> {
-                var instance = new InstanceId(id);
-                expected.add(
-                        Keys.tierInstance(
-                                InstanceRows.require(reader, instance).spec().tier(), instance));
-            }
-            default -> {}
+        if (key.tuple().string(0).equals("volume")) {
+            Volume volume = VolumeRows.require(reader, new VolumeId(Keys.last(key)));
+            volume.instance().ifPresent(by -> expected.add(Keys.instanceVolume(by, volume.id())));
+            assertThat(volume.instance().isPresent())
+                    .isEqualTo(
+                            volume.state() == VolumeState.ATTACHING
+                                    || volume.state() == VolumeState.ATTACHED);
         }
     }
 }

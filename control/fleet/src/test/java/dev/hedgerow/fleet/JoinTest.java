@@ -76,9 +76,8 @@ class JoinTest {
         Instance newer = testFleet.fleet.registerInstance(id, TestFleet.spec("b:2"), "newer");
         var deposed = new CountDownLatch(1);
 
-        try (var presence = testFleet.fleet.startHeartbeat(node, deposed::countDown)) {
+        try (var _ = testFleet.fleet.startHeartbeat(node, deposed::countDown)) {
             deposed.await();
-            assertThat(presence.trouble()).isPresent();
         }
         var never = new CountDownLatch(1);
         var spaceBefore = testFleet.attached(TestFleet.SMALL, testFleet.join());

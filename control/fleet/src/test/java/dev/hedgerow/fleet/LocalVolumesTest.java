@@ -39,20 +39,15 @@ class LocalVolumesTest {
         try (var volumes = new LocalVolumes(root)) {
             volumes.create(volume);
             volumes.create(volume);
-            Attachment attachment = volumes.attach(volume, node, 3);
-            var graph = ids.graph();
-            Files.createDirectories(attachment.folder(graph));
+            volumes.attach(volume, node, 3);
 
             VolumeDescription description = volumes.describe(volume);
             assertThat(description.epoch()).isEqualTo(3);
             assertThat(description.instance()).contains(node);
-            assertThat(description.graphs()).containsExactly(graph);
-            assertThat(description.space().freeBytes()).isPositive();
-            assertThat(volumes.volumes()).containsExactly(volume);
+            assertThat(volumes.space(volume).freeBytes()).isPositive();
             assertThat(Files.readString(folder.resolve("manifest.json")))
                     .contains("\"format\" : 1", volume.value(), "\"epoch\" : 3", node.value());
-            assertThat(DurableFiles.names(folder))
-                    .containsExactly("graphs", "lock", "manifest.json");
+            assertThat(DurableFiles.names(folder)).containsExactly("lock", "manifest.json");
         }
     }
 
@@ -66,33 +61,13 @@ class LocalVolumesTest {
 
             refused(Failure.STALE_EPOCH, () -> volumes.attach(volume, node, 4));
             refused(Failure.STALE_EPOCH, () -> volumes.attach(volume, other, 5));
-            refused(Failure.STALE_EPOCH, () -> volumes.detach(volume, 4));
             assertThat(volumes.describe(volume).epoch()).isEqualTo(5);
-            volumes.detach(volume, 5);
-            volumes.detach(volume, 5);
-            refused(Failure.STALE_EPOCH, () -> volumes.attach(volume, node, 4));
+
             volumes.attach(volume, other, 6);
         }
         try (var later = new LocalVolumes(root)) {
             refused(Failure.STALE_EPOCH, () -> later.attach(volume, node, 6));
             later.attach(volume, node, 7);
-        }
-    }
-
-    @Test
-    void detachWhoseManifestCannotBeWrittenMayBeDoneAgain() throws IOException {
-        try (var first = new LocalVolumes(root);
-                var second = new LocalVolumes(root)) {
-            first.create(volume);
-            first.attach(volume, node, 1);
-            Path obstacle = Files.createDirectory(folder.resolve("manifest.json.tmp"));
-            refused(Failure.INPUT_OUTPUT, () -> first.detach(volume, 1));
-            refused(Failure.LOCKED, () -> second.attach(volume, node, 2));
-            Files.delete(obstacle);
-
-            first.attach(volume, node, 2);
-            first.detach(volume, 2);
-            second.attach(volume, ids.instance(), 3);
         }
     }
 
@@ -131,7 +106,6 @@ class LocalVolumesTest {
                 assertThat(out.readLine()).isEqualTo("attached");
                 assertThat(refused(Failure.LOCKED, () -> volumes.attach(volume, node, 2)))
                         .contains(folder.toString());
-                refused(Failure.LOCKED, () -> volumes.deleteIfEmpty(volume));
             } finally {
                 holder.destroyForcibly().waitFor();
             }
@@ -179,7 +153,6 @@ class LocalVolumesTest {
                     .contains(manifest.toString());
             refused(Failure.CORRUPT, () -> volumes.create(volume));
             refused(Failure.CORRUPT, () -> volumes.describe(volume));
-            refused(Failure.CORRUPT, () -> volumes.deleteIfEmpty(volume));
         }
         assertThat(manifest).hasContent(text);
     }
@@ -204,8 +177,6 @@ class LocalVolumesTest {
             assertThat(refused(Failure.WRONG_STATE, () -> volumes.create(volume)))
                     .contains(folder.toString());
             refused(Failure.VOLUME_NOT_FOUND, () -> volumes.attach(volume, node, 1));
-            refused(Failure.VOLUME_NOT_FOUND, () -> volumes.deleteIfEmpty(volume));
-            assertThat(volumes.volumes()).isEmpty();
         }
         assertThat(DurableFiles.names(folder)).containsExactly("thesis.txt");
     }
@@ -218,25 +189,6 @@ class LocalVolumesTest {
             refused(Failure.VOLUME_NOT_FOUND, () -> volumes.attach(volume, node, 1));
             volumes.create(volume);
             volumes.attach(volume, node, 1);
-        }
-    }
-
-    @Test
-    void onlyAnEmptyVolumeThatIsNotAttachedIsDeleted() throws IOException {
-        try (var volumes = new LocalVolumes(root)) {
-            volumes.create(volume);
-            Attachment attachment = volumes.attach(volume, node, 1);
-            refused(Failure.LOCKED, () -> volumes.deleteIfEmpty(volume));
-            Files.createDirectories(attachment.folder(ids.graph()));
-            volumes.detach(volume, 1);
-            assertThat(refused(Failure.WRONG_STATE, () -> volumes.deleteIfEmpty(volume)))
-                    .contains("1 graphs");
-            DurableFiles.delete(folder.resolve("graphs"));
-
-            volumes.deleteIfEmpty(volume);
-
-            assertThat(folder).doesNotExist();
-            assertThat(volumes.volumes()).isEmpty();
         }
     }
 }

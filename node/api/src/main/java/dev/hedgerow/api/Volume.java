@@ -15,18 +15,7 @@ public record Volume(
         Optional<Long> sizeBytes,
         Optional<Long> usedBytes,
         String id,
-        @Constraint(
-                        oneOf = {
-                            "available",
-                            "claimed",
-                            "attaching",
-                            "attached",
-                            "detaching",
-                            "lost",
-                            "retired"
-                        })
-                String state,
-        boolean expanding,
+        @Constraint(oneOf = {"available", "attaching", "attached", "retired"}) String state,
         String zone,
         String tier,
         long graphs,

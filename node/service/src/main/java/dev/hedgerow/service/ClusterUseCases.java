@@ -285,7 +285,7 @@ public final class ClusterUseCases {
     /** The live volumes of an instance. */
     public List<Volume> volumesOf(Principal principal, InstanceId instance) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
-        return serviceDependencies.fleet().volumesOf(instance).all();
+        return serviceDependencies.fleet().volumesOf(instance);
     }
 
     public Optional<Operation> lastOperation(Principal principal, Target target) {

@@ -2,7 +2,7 @@ package dev.hedgerow.fleet.decide;
 
 import dev.hedgerow.kernel.Failpoints;
 
-/** Failpoints in the procedures that attach and detach volumes. */
+/** Failpoints in the procedure that attaches a volume. */
 public record FleetFailpoints(Failpoints<Attach> attach) {
     public static FleetFailpoints none() {
         return new FleetFailpoints(Failpoints.none());
@@ -11,8 +11,6 @@ public record FleetFailpoints(Failpoints<Attach> attach) {
     public enum Attach {
         EPOCH_RAISED,
         PROVIDER_ATTACHED,
-        RECORDED,
-        DETACHING_RECORDED,
-        PROVIDER_DETACHED
+        RECORDED
     }
 }

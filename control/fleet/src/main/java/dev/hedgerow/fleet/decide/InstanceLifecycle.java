@@ -107,7 +107,7 @@ public final class InstanceLifecycle {
             InstanceRows.find(tx, id)
                     .filter(row -> row.state() != InstanceState.RETIRED)
                     .ifPresent(row -> InstanceRows.put(tx, row.in(InstanceState.RETIRED)));
-            VolumeRows.of(tx, id).forEach(volume -> VolumeRows.put(tx, volume.lost().retired()));
+            VolumeRows.of(tx, id).forEach(volume -> VolumeRows.put(tx, volume.retired()));
             return id;
         });
     }
@@ -146,7 +146,7 @@ public final class InstanceLifecycle {
                     .ifPresent(holder -> {
                         InstanceRows.put(
                                 tx, InstanceRows.require(tx, holder).in(InstanceState.RETIRED));
-                        VolumeRows.put(tx, volume.lost().available());
+                        VolumeRows.put(tx, volume.available());
                     });
             return id;
         });

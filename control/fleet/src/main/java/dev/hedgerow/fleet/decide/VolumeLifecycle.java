@@ -24,12 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
 
 /**
- * Attaches and detaches volumes. The registry and the provider cannot change in one transaction:
- * the registry raises the epoch, then the provider acts, then the registry records the result.
- * After a failure in between, the same instance begins again with the next epoch.
+ * Attaches volumes. The registry and the provider cannot change in one transaction: the registry
+ * raises the epoch, then the provider acts, then the registry records the result. After a failure
+ * in between, the same instance begins again with the next epoch.
  */
 public final class VolumeLifecycle {
     /** The disk usage is recorded again when it has changed by this part. */
@@ -78,17 +77,7 @@ public final class VolumeLifecycle {
     }
 
     private static Volume fresh(VolumeId id, VolumeSpec spec) {
-        return new Volume(
-                id, spec, VolumeState.AVAILABLE, false, Optional.empty(), Optional.empty(), 0);
-    }
-
-    public Volume claim(VolumeId id, InstanceId intended) {
-        return change(
-                id,
-                row -> {
-                    refuseOthers(row, intended);
-                    return row.state() == VolumeState.CLAIMED ? row : row.claimed(intended);
-                });
+        return new Volume(id, spec, VolumeState.AVAILABLE, Optional.empty(), 0);
     }
 
     public Volume attach(VolumeId id, Instance node) {
@@ -114,20 +103,16 @@ public final class VolumeLifecycle {
         InstanceRows.current(tx, node);
         Volume row = VolumeRows.require(tx, id);
         refuseOthers(row, node.id());
-        // an interrupted detach is completed first
-        Volume rest = row.state() == VolumeState.DETACHING ? row.available() : row;
-        Volume claimed = rest.state() == VolumeState.AVAILABLE ? rest.claimed(node.id()) : rest;
-        return VolumeRows.put(tx, claimed.attaching(node.id()));
+        return VolumeRows.put(tx, row.attaching(node.id()));
     }
 
     private static void refuseOthers(Volume row, InstanceId by) {
         row.instance()
-                .or(row::intended)
                 .filter(holder -> !holder.equals(by))
                 .ifPresent(holder -> {
                     throw HedgerowException.of(
                             Failure.LOCKED,
-                            "volume %s is %s, by instance %s; detach it there first"
+                            "volume %s is %s, by instance %s; replace that instance first"
                                     .formatted(
                                             row.id(), RegistryRowCodec.name(row.state()), holder));
                 });
@@ -142,38 +127,6 @@ public final class VolumeLifecycle {
                             .formatted(row.id(), raised.epoch(), row.epoch()));
         }
         return row;
-    }
-
-    public Volume detach(VolumeId id, Instance node) {
-        Volume leaving = store.transact(tx -> leave(tx, id, node));
-        if (leaving.state() == VolumeState.AVAILABLE) {
-            return leaving;
-        }
-        here.remove(id);
-        steps.reached(FleetFailpoints.Attach.DETACHING_RECORDED);
-        provider.detach(id, leaving.epoch());
-        steps.reached(FleetFailpoints.Attach.PROVIDER_DETACHED);
-        return change(
-                id,
-                row -> {
-                    requireOwn(row, leaving);
-                    return row.state() == VolumeState.AVAILABLE ? row : row.available();
-                });
-    }
-
-    private static Volume leave(Transaction tx, VolumeId id, Instance node) {
-        InstanceRows.current(tx, node);
-        Volume row = VolumeRows.require(tx, id);
-        refuseOthers(row, node.id());
-        return switch (row.state()) {
-            case AVAILABLE, DETACHING -> row;
-            case CLAIMED -> VolumeRows.put(tx, row.available());
-            case ATTACHING, ATTACHED, LOST, RETIRED -> VolumeRows.put(tx, row.detaching());
-        };
-    }
-
-    public Volume expanding(VolumeId id, boolean expanding) {
-        return change(id, row -> row.expanding(expanding));
     }
 
     public VolumeSpace reportSpace(VolumeId id) {
@@ -191,14 +144,6 @@ public final class VolumeLifecycle {
     private static boolean isSimilar(VolumeSpace before, VolumeSpace now) {
         return before.bytes() == now.bytes()
                 && Math.abs(before.freeBytes() - now.freeBytes()) < now.bytes() / SPACE_PARTS;
-    }
-
-    private Volume change(VolumeId id, UnaryOperator<Volume> next) {
-        return store.transact(tx -> {
-            Volume row = VolumeRows.require(tx, id);
-            Volume changed = next.apply(row);
-            return changed.equals(row) ? row : VolumeRows.put(tx, changed);
-        });
     }
 
     /** The volume, if this process has attached it. */

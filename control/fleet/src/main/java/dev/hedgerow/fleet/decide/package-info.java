@@ -1,4 +1,4 @@
-/** Placement policy and the state transitions of instances, volumes and placements. */
+/** The state transitions of instances and volumes. */
 @NullMarked
 package dev.hedgerow.fleet.decide;
 

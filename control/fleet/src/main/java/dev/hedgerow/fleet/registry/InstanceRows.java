@@ -8,7 +8,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
-import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
@@ -37,21 +36,6 @@ public final class InstanceRows {
                                 "there is no instance %s; it has to register first".formatted(id)));
     }
 
-    /**
-     * The holder of a volume, without its heartbeat: that row changes all the time and would cause
-     * conflicts. If the row is missing, the registry is damaged.
-     */
-    public static Instance holder(Reader reader, InstanceId id, VolumeId volume) {
-        return reader.get(Keys.instance(id))
-                .map(entry -> instance(entry, Instant.EPOCH))
-                .orElseThrow(() ->
-                        HedgerowException.of(
-                                Failure.CORRUPT,
-                                ("volume %s names instance %s, which is not in the registry;"
-                                                + " restore it from a backup")
-                                        .formatted(volume, id)));
-    }
-
     /** The row of the calling node, which must be the newest incarnation. */
     public static Instance current(Reader reader, Instance node) {
         Instance row = require(reader, node.id());
@@ -76,12 +60,9 @@ public final class InstanceRows {
     }
 
     public static Instance put(Transaction tx, Instance instance) {
-        find(tx, instance.id())
-                .filter(before -> !before.spec().tier().equals(instance.spec().tier()))
-                .ifPresent(
-                        before -> tx.delete(Keys.tierInstance(before.spec().tier(), before.id())));
+
         tx.put(Keys.instance(instance.id()), Tuple.record(fields(instance)));
-        tx.put(Keys.tierInstance(instance.spec().tier(), instance.id()), RegistryRowCodec.NOTHING);
+
         return instance;
     }
 

@@ -27,20 +27,12 @@ public final class Keys {
         return FLEET.key("beat", id.value());
     }
 
-    public static Key tierInstance(String tier, InstanceId id) {
-        return FLEET.key("tier-instance", tier, id.value());
-    }
-
     static Key volume(VolumeId id) {
         return FLEET.key("volume", id.value());
     }
 
     public static Key space(VolumeId id) {
         return FLEET.key("space", id.value());
-    }
-
-    public static Key tierVolume(String tier, VolumeId id) {
-        return FLEET.key("tier-volume", tier, id.value());
     }
 
     public static Key instanceVolume(InstanceId instance, VolumeId id) {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Fields and pages that the rows of instances, volumes and placements share. */
+/** Fields and pages that the rows of instances and volumes share. */
 public final class RegistryRowCodec {
     static final Tuple NOTHING = Tuple.of();
 

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * {@code manifest.json} at the root of a volume: {@code {"format": 1, "volume": "vo_...", "epoch":
  * 3, "instance": "in_..." or null}}. Written as a whole, see {@link DurableFiles#write}.
  *
- * @param instance the last holder, until it detaches the volume
+ * @param instance the last holder
  */
 public record VolumeManifest(VolumeId volume, long epoch, Optional<InstanceId> instance) {
     public static final String FILE = "manifest.json";

@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of volumes: {@code (state, expanding, epoch, instance or null, intended or null, zone, tier,
- * provider)}; a space is {@code (bytes, free bytes)}.
+ * Rows of volumes: {@code (state, unused, epoch, instance or null, unused, zone, tier, provider)};
+ * a space is {@code (bytes, free bytes)}.
  */
 public final class VolumeRows {
     private VolumeRows() {}
@@ -77,7 +77,7 @@ public final class VolumeRows {
         volume.instance()
                 .ifPresent(now ->
                         tx.put(Keys.instanceVolume(now, volume.id()), RegistryRowCodec.NOTHING));
-        tx.put(Keys.tierVolume(volume.spec().tier(), volume.id()), RegistryRowCodec.NOTHING);
+
         tx.put(Keys.volume(volume.id()), Tuple.record(fields(volume)));
         return volume;
     }
@@ -96,10 +96,10 @@ public final class VolumeRows {
     private static List<@Nullable Object> fields(Volume volume) {
         return Arrays.asList(
                 RegistryRowCodec.name(volume.state()),
-                volume.expanding(),
+                null,
                 volume.epoch(),
                 volume.instance().map(InstanceId::value).orElse(null),
-                volume.intended().map(InstanceId::value).orElse(null),
+                null,
                 volume.spec().zone(),
                 volume.spec().tier(),
                 volume.spec().provider());
@@ -114,9 +114,7 @@ public final class VolumeRows {
                 new VolumeId(id),
                 new VolumeSpec(fields.string(5), fields.string(6), fields.string(7)),
                 RegistryRowCodec.state(VolumeState.class, fields.string(0)),
-                fields.bool(1),
                 RegistryRowCodec.optional(fields, 3).map(InstanceId::new),
-                RegistryRowCodec.optional(fields, 4).map(InstanceId::new),
                 fields.number(2));
     }
 }

@@ -179,7 +179,7 @@ final class CellHeartbeat implements AutoCloseable {
                 (configuration.listening().tls().isPresent() ? "https://" : "http://")
                         + instance.spec().address(),
                 instance.spec().zone(),
-                parts.fleet().volumesOf(instance.id()).all().stream()
+                parts.fleet().volumesOf(instance.id()).stream()
                         .map(volume -> volume.id().value())
                         .toList());
     }

@@ -100,7 +100,7 @@ public final class Node implements AutoCloseable {
         var operations = new Operations(store, cells.link().self(), environment);
         Graphs graphs = graphs(configuration, environment);
         models = models(configuration, environment);
-        Path files = configuration.data().resolve("volumes").resolve(volume.id().value());
+        Path files = fleet.folder(volume);
         queries =
                 new Queries(store, graphs, operations, settings(configuration, files), environment);
 

@@ -143,9 +143,9 @@ final class RegistryTables {
         item.put("zone", row.spec().zone());
         item.put(TIER, row.spec().tier());
         item.put("provider", row.spec().provider());
-        item.put("expanding", row.expanding());
+
         row.instance().ifPresent(id -> item.put(INSTANCE, id.value()));
-        row.intended().ifPresent(id -> item.put("intendedInstanceId", id.value()));
+
         item.put("epoch", row.epoch());
         return item;
     }

@@ -101,7 +101,6 @@ final class FleetRoutes {
                 volumeUsage.space().map(space -> space.bytes() - space.freeBytes()),
                 volume.id().value(),
                 ResponseFormats.word(volume.state()),
-                volume.expanding(),
                 volume.spec().zone(),
                 volume.spec().tier(),
                 volumeUsage.graphs(),

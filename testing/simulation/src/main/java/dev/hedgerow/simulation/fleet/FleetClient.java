@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** A client at one instance: it places and removes graphs, and attaches and detaches volumes. */
+/** A client at one instance: it places and removes graphs, and attaches volumes. */
 final class FleetClient {
 
     /** Errors after which the outcome is unknown, or the request can be repeated. */
@@ -93,18 +93,9 @@ final class FleetClient {
     private void act(Session session) {
         var fleet = session.fleet();
         switch (random.nextInt(20)) {
-            case 7, 8 -> attach(session, volume());
-            case 9 -> {
-                var _ = fleet.detach(volume(), session.me());
-            }
-            case 10 -> {
-                var _ = fleet.claim(volume(), session.me().id());
-            }
-            case 11 -> {
-                var _ = fleet.expanding(volume(), random.nextInt(3) == 0);
-            }
+            case 7, 8, 9 -> attach(session, volume());
             case 13 -> sharedParts.glance().volumesOf(session);
-            case 14, 15 -> sharedParts.glance().write(session, fleet.volume(volume()));
+            case 10, 11, 14, 15 -> sharedParts.glance().write(session, fleet.volume(volume()));
             default -> {
                 var client =
                         new PlacementClient(
@@ -139,7 +130,7 @@ final class FleetClient {
 
         for (VolumeId volume : sharedParts.volumes()) {
             var row = Optional.ofNullable(registrySnapshot.volumes().get(volume.value()));
-            var holder = row.flatMap(known -> known.instance().or(known::intended));
+            var holder = row.flatMap(RegistrySnapshot.Volume::instance);
             if (holder.isEmpty() || holder.get().equals(session.me().id().value())) {
                 if (!session.host().settledVolumes().contains(volume)) {
                     attempt(() -> {
@@ -147,7 +138,6 @@ final class FleetClient {
                         session.host().settledVolumes().add(volume);
                     });
                 }
-                attempt(() -> session.fleet().expanding(volume, false));
             }
         }
     }

@@ -219,7 +219,7 @@ final class FleetWorkload implements Workload {
     private boolean isAtRest(RegistrySnapshot registrySnapshot) {
         return registrySnapshot.volumes().size() == VOLUMES
                 && registrySnapshot.volumes().values().stream()
-                        .allMatch(row -> row.state() == VolumeState.ATTACHED && !row.expanding())
+                        .allMatch(row -> row.state() == VolumeState.ATTACHED)
                 && registrySnapshot.instances().values().stream()
                         .allMatch(row -> row.state() == InstanceState.READY);
     }

@@ -1,6 +1,5 @@
 package dev.hedgerow.simulation.fleet;
 
-import dev.hedgerow.fleet.InstanceVolumes;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DurableFiles;
@@ -47,25 +46,16 @@ final class ReadChecker {
 
     void volumesOf(FleetClient.Session session) {
         for (InstanceId instance : instances) {
-            InstanceVolumes answer = session.fleet().volumesOf(instance);
+            List<Volume> answer = session.fleet().volumesOf(instance);
             then(session)
                     .ifPresent(registrySnapshot -> {
                         List<String> truth = registrySnapshot.volumesOf(instance.value());
-                        Class<?> kind =
-                                truth.isEmpty()
-                                        ? InstanceVolumes.None.class
-                                        : truth.size() > 1
-                                                ? InstanceVolumes.Several.class
-                                                : volume(registrySnapshot, truth.getFirst())
-                                                                .expanding()
-                                                        ? InstanceVolumes.Expansion.class
-                                                        : InstanceVolumes.One.class;
+
                         InvariantViolation.unless(
-                                answer.getClass().equals(kind)
-                                        && answer.all().stream()
-                                                .map(each -> each.id().value())
-                                                .toList()
-                                                .equals(truth),
+                                answer.stream()
+                                        .map(each -> each.id().value())
+                                        .toList()
+                                        .equals(truth),
                                 "%s has %s, but the answer was %s",
                                 instance,
                                 truth,
@@ -73,10 +63,6 @@ final class ReadChecker {
                         compared++;
                     });
         }
-    }
-
-    private static RegistrySnapshot.Volume volume(RegistrySnapshot registrySnapshot, String id) {
-        return java.util.Objects.requireNonNull(registrySnapshot.volumes().get(id));
     }
 
     /**

@@ -36,18 +36,12 @@ record RegistrySnapshot(
 
     record Cell(String state, String tier) {}
 
-    record Instance(InstanceState state, long epoch, String tier, long graphs) {}
+    record Instance(InstanceState state, long epoch) {}
 
-    record Volume(
-            VolumeState state,
-            boolean expanding,
-            long epoch,
-            Optional<String> instance,
-            Optional<String> intended,
-            String tier) {
+    record Volume(VolumeState state, long epoch, Optional<String> instance) {
+
         boolean isLive() {
-            return List.of(VolumeState.ATTACHING, VolumeState.ATTACHED, VolumeState.DETACHING)
-                    .contains(state);
+            return List.of(VolumeState.ATTACHING, VolumeState.ATTACHED).contains(state);
         }
     }
 
@@ -134,18 +128,11 @@ record RegistrySnapshot(
     }
 
     private static Instance instance(Tuple row) {
-        return new Instance(
-                state(InstanceState.class, row), row.number(2), row.string(6), row.number(7));
+        return new Instance(state(InstanceState.class, row), row.number(2));
     }
 
     private static Volume volume(Tuple row) {
-        return new Volume(
-                state(VolumeState.class, row),
-                row.bool(2),
-                row.number(3),
-                text(row, 4),
-                text(row, 5),
-                row.string(7));
+        return new Volume(state(VolumeState.class, row), row.number(3), text(row, 4));
     }
 
     private static Placement placement(Tuple row, CommitTimestamp written) {
@@ -166,9 +153,8 @@ record RegistrySnapshot(
     /** The index keys that follow from these rows. */
     TreeSet<String> wanted() {
         var requested = new TreeSet<String>();
-        instances.forEach((id, row) -> requested.add(key("tier-instance", row.tier(), id)));
+
         volumes.forEach((id, row) -> {
-            requested.add(key("tier-volume", row.tier(), id));
             row.instance().ifPresent(by -> requested.add(key("instance-volume", by, id)));
         });
         placements.forEach((id, row) -> {
