@@ -1384,8 +1384,8 @@ export interface ProviderInstance {
     /** The provider's name for it */
     handle: string;
     zone: string;
-    /** `new` waits for an empty volume, and `spare` for that of another instance */
-    state: "new" | "spare" | "attached" | "stopped";
+    /** `new` waits for an empty volume, and `spare` for that of another instance; `silent` runs, but its process does not wait */
+    state: "new" | "spare" | "silent" | "attached" | "stopped";
     volumes: string[];
     lastOperation?: Operation;
 }
@@ -2311,8 +2311,7 @@ export interface Volume {
     sizeBytes?: number;
     usedBytes?: number;
     id: string;
-    state: "available" | "claimed" | "attaching" | "attached" | "detaching" | "lost" | "retired";
-    expanding: boolean;
+    state: "available" | "attaching" | "attached" | "retired";
     zone: string;
     tier: string;
     graphs: number;

@@ -3226,7 +3226,7 @@ components:
         id: {type: string}
         handle: {type: string, description: "The provider's name for it"}
         zone: {type: string}
-        state: {type: string, enum: [new, spare, attached, stopped], description: "`new` waits for an empty volume, and `spare` for that of another instance"}
+        state: {type: string, enum: [new, spare, silent, attached, stopped], description: "`new` waits for an empty volume, and `spare` for that of another instance; `silent` runs, but its process does not wait"}
         volumes: {type: array, items: {type: string}}
         lastOperation: {$ref: "#/components/schemas/Operation"}
     ProviderTask:
@@ -4048,13 +4048,12 @@ components:
     Volume:
       description: "A volume: storage for the files of graphs. One instance at a time can attach it."
       type: object
-      required: [id, state, expanding, zone, tier, graphs, slots, epoch]
+      required: [id, state, zone, tier, graphs, slots, epoch]
       properties:
         sizeBytes: {type: integer, description: "Absent while the usage is unknown, as `usedBytes`"}
         usedBytes: {type: integer}
         id: {type: string}
-        state: {type: string, enum: [available, claimed, attaching, attached, detaching, lost, retired]}
-        expanding: {type: boolean}
+        state: {type: string, enum: [available, attaching, attached, retired]}
         zone: {type: string}
         tier: {type: string}
         graphs: {type: integer}
