@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from conftest import Node
+from conftest import DISTRIBUTION, Node
 
 import hedgerow
 
@@ -59,3 +60,18 @@ def test_requests_for_volumes_are_understood_and_need_a_provider(db: hedgerow.Cl
     for request in requests:
         with pytest.raises(hedgerow.HedgerowError, match="no provider"):
             request()
+
+
+def test_operator_upgrades_a_cluster_and_rotates_a_key(tmp_path: Path) -> None:
+    flags = ["--data", str(tmp_path / "data"), "--cluster-address", "127.0.0.1:0"]
+    subprocess.run([str(DISTRIBUTION / "bin/hedgerow"), "cluster", "init", *flags], check=True)
+    node = Node(tmp_path)
+    try:
+        with hedgerow.connect(data=node.data) as db:
+            cluster = db.fleet.cluster()
+            (member,) = cluster.members
+            assert db.fleet.upgrade_cluster().format == cluster.format
+            first = db.fleet.rotate_key(member.node)
+            assert db.fleet.rotate_key(member.node) == first + 1
+    finally:
+        node.kill()

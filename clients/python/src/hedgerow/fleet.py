@@ -7,7 +7,7 @@ from typing import Any
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .automation import _body
-from .models import Cell, Placement, PlacementExplanation, Provider, Tenant, Tier, Transfer
+from .models import Cell, Cluster, Placement, PlacementExplanation, Provider, Tenant, Tier, Transfer
 from .operation import Operation, operation_of
 
 
@@ -106,6 +106,19 @@ class Fleet:
     def tenant_token(self, name: str) -> str:
         """Creates a further token that administers a tenant."""
         return str(self._write("POST", "tenants", name, "tokens")["token"])
+
+    def cluster(self) -> Cluster:
+        """The cluster of the node that this client is connected to."""
+        return build(Cluster, self._get("cluster"))
+
+    def upgrade_cluster(self) -> Cluster:
+        """Activates the newest format in that cluster. All members must run and support it."""
+        return build(Cluster, self._transport.json(Call("POST", path("cluster", "upgrade"))))
+
+    def rotate_key(self, node: str) -> int:
+        """Gives the member with this id a new key and certificate, and returns their generation."""
+        call = Call("POST", path("cluster", "members", node, "rotate"))
+        return int(self._transport.json(call)["generation"])
 
     def provider(self) -> Provider:
         """The instances, volumes and snapshots of the provider."""

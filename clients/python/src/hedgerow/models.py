@@ -698,6 +698,26 @@ class Transfer:
 
 
 @dataclass(frozen=True, slots=True)
+class ClusterMember:
+    """A node of a cluster: its ``leader``, a ``voter`` or a ``learner``."""
+
+    node: str
+    address: str
+    role: str
+    silent_millis: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Cluster:
+    """The members of a replicated cell, and the ``format`` that they write."""
+
+    id: str
+    members: tuple[ClusterMember, ...]
+    retention_days: int
+    format: int
+
+
+@dataclass(frozen=True, slots=True)
 class Tenant:
     """A namespace of graphs and tokens."""
 
