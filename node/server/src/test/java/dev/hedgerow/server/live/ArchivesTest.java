@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SeaweedFs;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Task;
 import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.ConfigurationReader;
@@ -21,7 +23,9 @@ import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.service.TransferUseCases;
 import dev.hedgerow.service.UseCases;
 import dev.hedgerow.service.archive.CellBackup;
+import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -375,5 +379,50 @@ final class ArchivesTest {
                 assertThat(towns(fleet.control(), "shop")).isEqualTo("shop");
             }
         }
+    }
+
+    @Test
+    void G12_latePageOfAWakeDoesNotReviveAPurgedGraph() throws Exception {
+        try (var s3 = SeaweedFs.start(Files.createDirectory(folder.resolve("s3")));
+                var proxy = new SlowProxy(URI.create(s3.flags().get(1)))) {
+            var flags = new ArrayList<>(s3.flags());
+            flags.addAll(
+                    List.of(
+                            "--archive-location",
+                            "s3://lake/archive",
+                            "--s3-endpoint",
+                            proxy.endpoint()));
+            try (var server = LiveServer.withFlags(folder, flags)) {
+                server.towns("shop");
+                ok(query(server, "shop", "CREATE (:Town {code: '%s'})".formatted(MARKER)));
+                hibernate(server);
+                var firstPage = proxy.hold("GET \\S+/0 ");
+                var wake =
+                        Task.call(
+                                server.environment().threads(),
+                                "wake",
+                                () -> towns(server, "shop"));
+                firstPage.get();
+                done(server, server.delete(SHOP + "?purge=true"));
+                proxy.release();
+                String answer = wake.await();
+                assertThat(FileSearch.filesWith(server.data(), MARKER)).as("purged rows").isEmpty();
+                assertThat(answer).doesNotContain(MARKER);
+            }
+        }
+    }
+
+    @LongTier
+    @Test
+    void wakeWithoutTheCheckOfItsRowIsNoticed() throws Exception {
+        var mutant =
+                new Mutant(
+                        "service.archive.Hibernation",
+                        "isCurrent = isCurrent(tx, graph, row)",
+                        "isCurrent = true");
+        assertThat(mutant.run(getClass(), "G12_latePageOfAWakeDoesNotReviveAPurgedGraph", folder))
+                .get()
+                .asString()
+                .contains("purged rows");
     }
 }

@@ -18,6 +18,7 @@ import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -118,6 +119,14 @@ final class CellsTest {
                             "Scopes.announce(changes, horizon);",
                             ""),
                     new Case(
+                            "protections by scope",
+                            new Mutant(
+                                    "store.version.ProtectedTimestamps",
+                                    "decode(entry).keys().contains(read.keys())",
+                                    "true"),
+                            "protectionOfAnotherGraphDoesNotRevealAnExpiredCommit",
+                            "to raise a throwable"),
+                    new Case(
                             "idempotency tokens copied",
                             "store.Transfers",
                             ", IdempotencyTokens.withHomeIn(scope)",
@@ -210,6 +219,27 @@ final class CellsTest {
                     assertThatThrownBy(blocks::next).hasMessageContaining("moved");
                 }
             }
+        });
+    }
+
+    @Test
+    void protectionOfAnotherGraphDoesNotRevealAnExpiredCommit() {
+        withRow(store -> {
+            CommitTimestamp expired = store.lastCommitted();
+            KeyRange other = KeyRange.below(TestCargo.SPACE, Tuple.of("other"));
+            store.transact(tx -> {
+                Store.Scope.create(tx, TestCargo.SCOPE);
+                tx.protect(TestCargo.SPACE.key("other", "fork"), other, expired);
+                tx.put(ROW, Tuple.of(2));
+                return ROW;
+            });
+            store.transact(tx -> {
+                Store.Scope.find(tx, TestCargo.SCOPE).orElseThrow().dropHistory(tx);
+                return ROW;
+            });
+            store.collect();
+            assertThatThrownBy(() -> store.snapshot(TestCargo.SCOPE, expired).close())
+                    .hasMessageContaining("not kept");
         });
     }
 
