@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.LogListener;
 import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.Ports;
 import dev.hedgerow.raft.RatisGroups;
 import dev.hedgerow.raft.RatisLog;
 import dev.hedgerow.store.Store;
@@ -81,9 +82,7 @@ public final class ClusterSetup {
             if (colon > 0) {
                 int port = Integer.parseInt(address.substring(colon + 1));
                 if (port == 0) {
-                    try (var socket = new ServerSocket(0)) {
-                        port = socket.getLocalPort();
-                    }
+                    port = Ports.reserve();
                 }
                 if (port > 0 && port < 1 << Character.SIZE) {
                     return address.substring(0, colon + 1) + port;
@@ -91,8 +90,6 @@ public final class ClusterSetup {
             }
         } catch (NumberFormatException _) {
             // reported below, like an address without a port
-        } catch (IOException e) {
-            throw HedgerowException.causedBy(e, Failure.INPUT_OUTPUT, "There is no free port");
         }
         throw HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
