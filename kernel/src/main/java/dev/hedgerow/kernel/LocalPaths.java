@@ -2,6 +2,7 @@ package dev.hedgerow.kernel;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Paths that a user gives for directories which Hedgerow creates. */
@@ -32,12 +33,14 @@ public final class LocalPaths {
     public static Path real(Path path) {
         Path absolute = path.toAbsolutePath();
         Path parent = absolute.getParent();
-        if (parent != null && !Files.exists(absolute)) {
-            return real(parent).resolve(absolute.getName(absolute.getNameCount() - 1)).normalize();
-        }
         try {
             return absolute.toRealPath();
         } catch (IOException e) {
+            if (parent != null && (e instanceof NoSuchFileException || !Files.exists(absolute))) {
+                return real(parent)
+                        .resolve(absolute.getName(absolute.getNameCount() - 1))
+                        .normalize();
+            }
             throw HedgerowException.ofFile(e, "%s could not be resolved".formatted(path));
         }
     }

@@ -8,12 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A directory. Each access checks the real path again, because links can appear at any time. */
@@ -28,27 +30,46 @@ record FolderLocation(Path folder, AllowedLocations allowed) implements Location
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "%s is not a directory".formatted(this));
         }
-        try (Stream<Path> paths = Files.walk(root)) {
+        try (Stream<Path> paths = below(root)) {
             return AllowedLocations.listed(
                     this,
                     paths.filter(path ->
                                     Files.isRegularFile(path) && allowed.real(path).isPresent())
-                            .map(path -> describe(root, path)));
-        } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot list " + this);
+                            .flatMap(path -> describe(root, path).stream()));
         } catch (UncheckedIOException e) {
             throw HedgerowException.ofFile(
                     Objects.requireNonNull(e.getCause()), "Cannot list " + this);
         }
     }
 
-    private static Location.File describe(Path root, Path path) {
+    /**
+     * Unlike {@link Files#walk}, this skips what a writer renames or deletes meanwhile. It follows
+     * no link.
+     */
+    @SuppressWarnings("StreamResourceLeak") // flatMap and the caller close the streams
+    private static Stream<Path> below(Path path) {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                            .isDirectory()
+                    ? Files.list(path).flatMap(FolderLocation::below)
+                    : Stream.of(path);
+        } catch (NoSuchFileException _) {
+            return Stream.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Optional<Location.File> describe(Path root, Path path) {
         try {
             var file = Files.readAttributes(path, BasicFileAttributes.class);
-            return new Location.File(
-                    root.relativize(path).toString(),
-                    file.size(),
-                    file.lastModifiedTime() + " " + file.size());
+            return Optional.of(
+                    new Location.File(
+                            root.relativize(path).toString(),
+                            file.size(),
+                            file.lastModifiedTime() + " " + file.size()));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot read " + path);
         }

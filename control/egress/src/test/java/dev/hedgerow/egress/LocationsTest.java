@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,26 @@ class LocationsTest {
             assertThatThrownBy(() -> allowed.open("s3://" + address))
                     .isInstanceOf(HedgerowException.class)
                     .hasMessageNotContaining("hush");
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void folderIsListedWhileItsFilesComeAndGo() {
+        Location location = allow(root.toString()).open(root.toString());
+        location.write("kept", ONE);
+        var writer =
+                CompletableFuture.runAsync(() -> {
+                    for (int i = 0; i < 100; i++) {
+                        location.write("brief", ONE);
+                    }
+                });
+        try {
+            while (!writer.isDone()) {
+                assertThat(location.list()).extracting(Location.File::name).contains("kept");
+            }
+        } finally {
+            writer.join();
         }
     }
 }
