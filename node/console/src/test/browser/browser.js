@@ -8,7 +8,8 @@ import { compareLayout } from "./layout.js";
 
 export const { NODE_URL, NODE_TOKEN, NODE_LINK } = process.env;
 const { CHROMIUM, SCREENSHOTS } = process.env;
-const WAIT_MS = 15_000;
+/** Less than the interval at which a page with events polls. */
+const WAIT_MS = 25_000;
 const axe = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 /** A request to the REST API, with the administrator's token or another one. */

@@ -10,7 +10,7 @@ import { readFile, writeFile } from "node:fs/promises";
 const FILE = new URL("layouts.json", import.meta.url);
 /** Pixels that may differ, because the width of a text is rounded differently. */
 const TOLERANCE = 6;
-const WAIT_MS = 5000;
+const WAIT_MS = 30_000;
 const SETTLED_MS = 1000;
 const PARTS =
     "nav, nav > a, main, .bar, .bar > *, h1, h2, aside, section, .list, .list-row, .card, .data-table, .button, .chip";

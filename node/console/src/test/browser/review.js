@@ -154,10 +154,13 @@ await step("commits of main are never shown as an effect of the branch", async (
 
 await step("eight tabs see a commit at once", async () => {
     const tabs = await Promise.all(Array.from({ length: 7 }, () => context.newPage()));
+    // these tabs cannot poll, so only an event shows them the commit
+    await Promise.all(tabs.map((tab) => tab.addInitScript(() => (window.setInterval = () => 0))));
+    tabs.forEach((tab) => tab.setDefaultTimeout(90_000));
     await Promise.all(tabs.map((tab) => tab.goto(link("/g/supply/history"))));
     await Promise.all(tabs.map((tab) => tab.getByText("Calm again").waitFor()));
     await write([part("D", 42)], "For all tabs");
-    await Promise.all(tabs.map((tab) => tab.getByText("For all tabs").waitFor({ timeout: 3000 })));
+    await Promise.all(tabs.map((tab) => tab.getByText("For all tabs").waitFor()));
     await Promise.all(tabs.map((tab) => tab.close()));
     await page.getByRole("button", { name: "Show them" }).click();
 });

@@ -2,6 +2,7 @@ package dev.hedgerow.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -439,6 +440,6 @@ final class ConnectionTest {
         }
         latch.countDown();
         awaitNothingHeld();
-        assertThat(testServer.port.connections()).isZero();
+        Eventually.holds(() -> assertThat(testServer.port.connections()).isZero());
     }
 }

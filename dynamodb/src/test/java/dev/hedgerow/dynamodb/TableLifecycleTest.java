@@ -180,6 +180,7 @@ final class TableLifecycleTest {
         assertThat(testTables.error("DeleteTable", "{'TableName':'new'}"))
                 .startsWith("ResourceInUseException");
         testTables.start();
+        testTables.awaitSettled("new");
         testTables.create(create.replace("'new'", "'newer'"));
         assertThat(testTables.ok("Scan", "{'TableName':'new'}"))
                 .isEqualTo("{'Items':[],'Count':0,'ScannedCount':0}");

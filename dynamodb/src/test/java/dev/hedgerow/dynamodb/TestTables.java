@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class TestTables implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /** The lost claims of a second worker would count for {@link #dieAtWrite}, at random. */
+    private static final int WORKERS = 1;
+
     private final MovableClock clock = new MovableClock(Environment.system().clock());
     public final Environment environment =
             new Environment(clock, Environment.system().threads(), Environment.system().random());
@@ -71,7 +74,8 @@ public final class TestTables implements AutoCloseable {
         private final Operations operations = new Operations(processStore, environment);
         private final Tables tables = new Tables(processStore, operations, environment);
         private final OperationsRunner runner =
-                new OperationsRunner(operations, tables.operationTypes(), 2, Failpoints.none());
+                new OperationsRunner(
+                        operations, tables.operationTypes(), WORKERS, Failpoints.none());
     }
 
     private Node node() {
@@ -100,6 +104,7 @@ public final class TestTables implements AutoCloseable {
         for (Deadline deadline = patience(); !deadline.passed(clock); ) {
             if (ok("DescribeTable", "{'TableName':'" + name + "'}")
                     .contains("'TableStatus':'ACTIVE'")) {
+                awaitQuiet();
                 return;
             }
             clock.sleep(Duration.ofMillis(5));
@@ -172,10 +177,18 @@ public final class TestTables implements AutoCloseable {
 
     /** Ends the process when its operations start the nth write. They write nothing afterwards. */
     public void dieAtWrite(int nth) {
+        awaitQuiet();
+        node().processStore.endAt(nth);
+    }
+
+    /**
+     * An operation ends after its table has the new status. Until then, a death or a jump of the
+     * clock would interrupt it.
+     */
+    private void awaitQuiet() {
         for (Deadline deadline = patience(); !isQuiet(); clock.sleep(Duration.ofMillis(1))) {
             assertThat(deadline.passed(clock)).as("operations go on").isFalse();
         }
-        node().processStore.endAt(nth);
     }
 
     private boolean isQuiet() {
@@ -258,6 +271,7 @@ public final class TestTables implements AutoCloseable {
             String body = ok("DescribeTable", json);
             boolean open = body.matches("(?s).*Status':'(CREATING|UPDATING|DELETING)'.*");
             if (!open) {
+                awaitQuiet();
                 return body;
             }
             clock.sleep(Duration.ofMillis(5));

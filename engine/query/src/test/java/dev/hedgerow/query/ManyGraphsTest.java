@@ -45,10 +45,13 @@ final class ManyGraphsTest {
     }
 
     private Queries queries(long graphBytes) {
+        return queries(graphBytes, environment);
+    }
+
+    private Queries queries(long graphBytes, Environment ofQueries) {
         var settings =
                 new Queries.Settings(graphBytes, Optional.empty(), 16 << 20, 1, Duration.ofDays(1));
-        return new Queries(
-                store, graphs, new Operations(store, environment), settings, environment);
+        return new Queries(store, graphs, new Operations(store, environment), settings, ofQueries);
     }
 
     /** A graph with one node. */
@@ -109,7 +112,7 @@ final class ManyGraphsTest {
     /** Starts a query, and returns when it waits for its turn. */
     private Thread enqueue(Runnable query) {
         Thread thread = Thread.ofPlatform().start(query);
-        while (thread.getState() != Thread.State.TIMED_WAITING) {
+        while (thread.getState() != Thread.State.TIMED_WAITING && thread.isAlive()) {
             Thread.onSpinWait();
         }
         return thread;
@@ -117,9 +120,16 @@ final class ManyGraphsTest {
 
     @Test
     void P9_burstOfQueriesOnOneGraphDoesNotDelayAnotherGraph() throws InterruptedException {
-        Queries queries = queries(1 << 20);
+        // no time slice ends, so the burst cannot finish while it is being queued
+        Queries queries =
+                queries(
+                        1 << 20,
+                        new Environment(
+                                new TestClock(), environment.threads(), environment.random()));
         Graph busy = create(1);
         Graph calm = create(2);
+        List.of(busy, calm)
+                .forEach(graph -> rows(queries, graph, "MATCH (m:Mark) RETURN m.number"));
         var threads = new ArrayList<Thread>();
         Thread endless =
                 Thread.ofPlatform()
@@ -145,8 +155,11 @@ final class ManyGraphsTest {
                     endedBefore.set(ended.get());
                 }));
 
-        RunningQueries.RunningQuery first = queries.running().list("default").getFirst();
-        assertThat(first.cypher()).isEqualTo(ENDLESS);
+        RunningQueries.RunningQuery first =
+                queries.running().list("default").stream()
+                        .filter(query -> query.cypher().equals(ENDLESS))
+                        .findFirst()
+                        .orElseThrow();
         var _ = queries.running().cancel("default", first.id());
         for (Thread thread : threads) {
             thread.join();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -13,6 +14,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +36,12 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class ClusterFixture {
     static final Subspace ROWS = new Subspace(100, "rows");
     static final String LOCAL = "127.0.0.1:0";
+
+    /**
+     * Outlasts several elections in a row, which the default timeout does not on a busy machine.
+     */
+    static final TransactionOptions PATIENT =
+            TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX);
 
     final Environment environment = Environment.system();
     final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -97,16 +105,30 @@ abstract class ClusterFixture {
     }
 
     static void write(Store store, long... numbers) {
-        store.transact(tx -> {
-            LongStream.of(numbers).forEach(number -> tx.put(ROWS.key(number), Tuple.of(number)));
-            return numbers;
-        });
+        store.transact(
+                        PATIENT,
+                        tx -> {
+                            LongStream.of(numbers)
+                                    .forEach(number -> tx.put(ROWS.key(number), Tuple.of(number)));
+                            return numbers;
+                        })
+                .committed();
     }
 
     static boolean has(Store store, long number) {
-        try (var now = store.snapshot()) {
-            return now.get(ROWS.key(number)).isPresent();
-        }
+        return store.transact(PATIENT, tx -> tx.get(ROWS.key(number)).isPresent())
+                .committed()
+                .value();
+    }
+
+    /** A join leaves the promotion to a later check if a member is slow to answer. */
+    static void awaitVoters(Member member, int count) {
+        Eventually.holds(() ->
+                assertThat(member.cluster().groups())
+                        .allSatisfy(group ->
+                                assertThat(group.replicas())
+                                        .filteredOn(replica -> replica.member().votes())
+                                        .hasSize(count)));
     }
 
     static void assertFailure(ThrowingCallable call, Failure failure, String text) {

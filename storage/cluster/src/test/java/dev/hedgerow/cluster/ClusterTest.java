@@ -3,6 +3,7 @@ package dev.hedgerow.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -67,6 +68,7 @@ class ClusterTest extends ClusterFixture {
         // any member can admit a node
         third.join(joined.url(), joined.cluster().createToken());
         Member last = start(folder.resolve("third"));
+        awaitVoters(founder, 3);
         assertThat(last.cluster().members()).hasSize(3).allMatch(ClusterMember::votes);
         founder.cluster().stepDown();
         write(founder.store(), 4);
@@ -87,6 +89,7 @@ class ClusterTest extends ClusterFixture {
         write(founder.store(), 100);
         Member second = join(founder, "second");
         Member third = join(founder, "third");
+        awaitVoters(founder, 3);
         assertThat(third.cluster().groups())
                 .hasSize(2)
                 .allSatisfy(group ->
@@ -124,13 +127,16 @@ class ClusterTest extends ClusterFixture {
         Member founder = foundWithTwoGroups();
         join(founder, "second");
         Member lost = join(founder, "third");
+        awaitVoters(founder, 3);
         lost.store().close();
 
         Member replacement = join(founder, "fourth");
         founder.cluster().remove(lost.cluster().self());
 
         for (int group = 0; group < 2; group++) {
-            assertThat(members(founder, group)).hasSize(3).allMatch(GroupMember::isVoter);
+            int number = group;
+            Eventually.holds(() ->
+                    assertThat(members(founder, number)).hasSize(3).allMatch(GroupMember::isVoter));
         }
         founder.store().close();
         write(replacement.store(), 1, 101);
@@ -158,7 +164,9 @@ class ClusterTest extends ClusterFixture {
     void copyOfTheStoreBringsTheMembersOfAllGroups() throws IOException {
         Member founder = foundWithTwoGroups();
         join(founder, "second");
-        join(founder, "third").store().close();
+        Member stopped = join(founder, "third");
+        awaitVoters(founder, 3);
+        stopped.store().close();
         founder.store().move(List.of(new KeyRange(ROWS.key(200), ROWS.key(300))), 2);
         join(founder, "fourth");
         write(founder.store(), 1, 101, 201);
@@ -213,6 +221,7 @@ class ClusterTest extends ClusterFixture {
         for (int i = 0; i < 4; i++) {
             others.add(join(founder, "member" + i));
         }
+        awaitVoters(founder, 5);
         write(founder.store(), 1, 101);
         assertThat(founder.cluster().groups())
                 .hasSize(2)
@@ -293,6 +302,7 @@ class ClusterTest extends ClusterFixture {
         Member founder = start(first);
         Member second = join(founder, "second");
         Member _ = join(founder, "third");
+        awaitVoters(founder, 3);
         founder.store().close();
         write(second.store(), 1);
         new ClusterFolder(first).setCopied(false);
@@ -324,6 +334,7 @@ class ClusterTest extends ClusterFixture {
         setup(second).join(founder.url(), founder.cluster().createToken());
         Member leader = start(second, options, 0);
         Member lost = join(founder, "third");
+        awaitVoters(founder, 3);
         founder.cluster().transfer(0, leader.cluster().self());
         founder.store().close();
         writeMoreThanTheLogKeeps(leader.store());
@@ -344,10 +355,13 @@ class ClusterTest extends ClusterFixture {
         var value = new byte[500_000];
         for (int i = 0; i < 100; i++) {
             int row = i;
-            store.transact(tx -> {
-                tx.put(ROWS.key("large", row), value);
-                return row;
-            });
+            store.transact(
+                            PATIENT,
+                            tx -> {
+                                tx.put(ROWS.key("large", row), value);
+                                return row;
+                            })
+                    .committed();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.hedgerow.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
@@ -57,15 +58,8 @@ class ClusterTest {
         return counts;
     }
 
-    /**
-     * Outlasts several elections in a row, which the default timeout does not on a busy machine.
-     */
     private static void write(Store store, String key, long number) {
-        write(
-                store,
-                TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX),
-                key,
-                number);
+        write(store, TestCluster.PATIENT, key, number);
     }
 
     private static void write(Store store, TransactionOptions options, String key, long number) {
@@ -93,13 +87,16 @@ class ClusterTest {
         var value = new byte[900_000];
         value[899_999] = 7;
         cluster.store(0)
-                .transact(tx -> {
-                    for (int i = 0; i < 10; i++) {
-                        tx.put(ROWS.key("large", i), value);
-                    }
-                    return 0;
-                });
-        try (var now = cluster.store(1).snapshot()) {
+                .transact(
+                        TestCluster.PATIENT,
+                        tx -> {
+                            for (int i = 0; i < 10; i++) {
+                                tx.put(ROWS.key("large", i), value);
+                            }
+                            return 0;
+                        })
+                .committed();
+        try (var now = cluster.ready(cluster.store(1))) {
             assertThat(now.stream(KeyRange.all(ROWS)))
                     .hasSize(10)
                     .allMatch(entry -> entry.value()[899_999] == 7);
@@ -116,13 +113,16 @@ class ClusterTest {
                 load.put(ROWS.key("loaded", i * 7L % count), Tuple.of(i).encode());
             }
             load.finish();
-            loader.transact(tx -> {
-                tx.publish(load);
-                return 0;
-            });
+            loader.transact(
+                            TestCluster.PATIENT,
+                            tx -> {
+                                tx.publish(load);
+                                return 0;
+                            })
+                    .committed();
         }
         for (Store store : cluster.stores()) {
-            try (var now = store.snapshot()) {
+            try (var now = cluster.ready(store)) {
                 assertThat(now.stream(range)).hasSize(count);
             }
         }
@@ -142,14 +142,19 @@ class ClusterTest {
                             "client",
                             () -> {
                                 for (int i = 0; i < each; i++) {
-                                    store.transact(tx -> {
-                                        long now =
-                                                tx.get(own)
-                                                        .map(entry -> entry.tuple().number(0))
-                                                        .orElse(0L);
-                                        tx.put(own, Tuple.of(now + 1));
-                                        return now;
-                                    });
+                                    store.transact(
+                                                    TestCluster.PATIENT,
+                                                    tx -> {
+                                                        long now =
+                                                                tx.get(own)
+                                                                        .map(entry ->
+                                                                                entry.tuple()
+                                                                                        .number(0))
+                                                                        .orElse(0L);
+                                                        tx.put(own, Tuple.of(now + 1));
+                                                        return now;
+                                                    })
+                                            .committed();
                                 }
                             }));
         }
@@ -171,6 +176,8 @@ class ClusterTest {
         write(alone, "row", 1);
         cluster.close(1);
         cluster.close(2);
+        // a leader answers reads until its lease ends
+        Eventually.holds(() -> assertThat(alone.leadership().hasLease()).isFalse());
         long begun = cluster.environment.clock().nanos();
         assertNotReady(alone::snapshot);
         assertNotReady(() -> write(alone, TransactionOptions.DEFAULT, "row", 2));

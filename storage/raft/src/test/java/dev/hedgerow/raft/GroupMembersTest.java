@@ -34,10 +34,13 @@ class GroupMembersTest {
     private static void write(TestCluster cluster, int node, long number) {
         Store store = cluster.store(node);
         cluster.ready(store).close();
-        store.transact(tx -> {
-            tx.put(ROWS.key(number), Tuple.of(number));
-            return number;
-        });
+        store.transact(
+                        TestCluster.PATIENT,
+                        tx -> {
+                            tx.put(ROWS.key(number), Tuple.of(number));
+                            return number;
+                        })
+                .committed();
     }
 
     private static boolean has(TestCluster cluster, int node, long number) {

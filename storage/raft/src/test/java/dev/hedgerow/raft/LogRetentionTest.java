@@ -85,10 +85,13 @@ final class LogRetentionTest {
     private static void writeMegabytes(Store store, int run, int megabytes) {
         for (int i = 0; i < 2 * megabytes; i++) {
             int row = i;
-            store.transact(tx -> {
-                tx.put(ROWS.key(run, row), new byte[500_000]);
-                return row;
-            });
+            store.transact(
+                            TestCluster.PATIENT,
+                            tx -> {
+                                tx.put(ROWS.key(run, row), new byte[500_000]);
+                                return row;
+                            })
+                    .committed();
         }
     }
 

@@ -8,8 +8,8 @@ import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import dev.hedgerow.store.TransactionOptions;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -27,6 +27,13 @@ import java.util.stream.IntStream;
 
 /** Nodes in one process, with their logs on disk and their requests over TCP with TLS. */
 final class TestCluster implements AutoCloseable {
+
+    /**
+     * Outlasts several elections in a row, which the default timeout does not on a busy machine.
+     */
+    static final TransactionOptions PATIENT =
+            TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX);
+
     final Environment environment = Environment.system();
     private final Path folder;
     private final UUID group = UUID.randomUUID();
@@ -72,11 +79,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     private static String freeAddress() {
-        try (var socket = new ServerSocket(0)) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
+        return "127.0.0.1:" + Ports.reserve();
     }
 
     /** The folder of a node's log. */

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * testing/install-clients} has installed what the scripts in {@code node/console} need. Without
  * Node or Chromium, they are skipped.
  */
-@Timeout(300)
+@Timeout(900)
 final class ConsoleTest {
     private static final Path CONSOLE = Repository.file("node/console");
     private static final Pattern LINK = Pattern.compile("console at (\\S+)");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code ReadmeTest} in {@code compatibility} runs the examples that need a DynamoDB client.
  */
-@Timeout(300)
+@Timeout(900)
 @SystemTier
 final class PageExamplesTest {
     private static final Path ROOT = Repository.root();

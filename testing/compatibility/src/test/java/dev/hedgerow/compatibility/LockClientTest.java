@@ -25,13 +25,16 @@ import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughput;
 @Timeout(300)
 @SystemTier
 final class LockClientTest {
+    /** Longer than a pause of a busy machine, in which the holder cannot renew it. */
+    private static final Duration LEASE = Duration.ofSeconds(6);
+
     @TempDir Path folder;
 
     private static AmazonDynamoDBLockClient locks(DynamoDbClient client, String owner) {
         return new AmazonDynamoDBLockClient(
                 AmazonDynamoDBLockClientOptions.builder(client, "locks")
                         .withTimeUnit(TimeUnit.MILLISECONDS)
-                        .withLeaseDuration(1500L)
+                        .withLeaseDuration(LEASE.toMillis())
                         .withHeartbeatPeriod(300L)
                         .withOwnerName(owner)
                         .withCreateHeartbeatBackgroundThread(true)
@@ -67,7 +70,7 @@ final class LockClientTest {
                     var second = locks(client, "second")) {
                 LockItem held = tryLock(first).orElseThrow();
                 // longer than the lease: the holder renews it
-                Node.ENVIRONMENT.clock().sleep(Duration.ofSeconds(2));
+                Node.ENVIRONMENT.clock().sleep(LEASE.plusMillis(500));
                 assertThat(tryLock(second)).isEmpty();
                 assertThat(held.isExpired()).isFalse();
                 assertThat(second.getLock("job", Optional.empty()).orElseThrow().getOwnerName())

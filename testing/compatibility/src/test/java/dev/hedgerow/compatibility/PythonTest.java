@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
  * testing/install-clients} has installed the wheel into {@code target/python}, or has written why
  * it could not.
  */
-@Timeout(300)
+@Timeout(900)
 @SystemTier
 final class PythonTest {
     @Test

@@ -31,14 +31,21 @@ public final class FileSearch {
 
     /** The files below the directory that contain the text, which must be ASCII. */
     public static List<Path> filesWith(Path directory, String text) {
+        return below(directory).stream()
+                .filter(path -> !Files.isDirectory(path) && contains(path, text))
+                .toList();
+    }
+
+    /**
+     * All files and directories below one. Unlike {@link Files#walk}, it does not fail if a running
+     * node deletes some.
+     */
+    public static List<Path> below(Path directory) {
         var found = new ArrayList<Path>();
         File[] children = directory.toFile().listFiles();
         for (File child : children == null ? new File[0] : children) {
-            if (child.isDirectory()) {
-                found.addAll(filesWith(child.toPath(), text));
-            } else if (contains(child.toPath(), text)) {
-                found.add(child.toPath());
-            }
+            found.add(child.toPath());
+            found.addAll(below(child.toPath()));
         }
         return found;
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.limit.Limits;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -192,12 +194,8 @@ class HttpServerLoadTest {
         assertThat(writeFailure.join()).hasRootCauseInstanceOf(ClosedChannelException.class);
     }
 
-    private void until(java.util.function.BooleanSupplier condition) {
-        var deadline = clock.deadline(Duration.ofMinutes(1));
-        while (!condition.getAsBoolean() && !deadline.passed(clock)) {
-            clock.sleep(Duration.ofMillis(10));
-        }
-        assertThat(condition.getAsBoolean()).isTrue();
+    private static void until(BooleanSupplier condition) {
+        Eventually.holds(() -> assertThat(condition.getAsBoolean()).isTrue());
     }
 
     @Test
@@ -278,7 +276,7 @@ class HttpServerLoadTest {
     void responseMustBeTakenInTime() throws IOException {
         start(10, 5, timeouts(LONG, SHORT));
         Socket slow = send("GET /lines HTTP/1.1\r\nHost: localhost\r\n\r\n");
-        until(() -> front().running() == 1);
+        until(() -> writer != null);
 
         var deadline = clock.deadline(Duration.ofSeconds(60));
         while (front().running() > 0 && !deadline.passed(clock)) {

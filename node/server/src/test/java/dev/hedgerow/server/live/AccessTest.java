@@ -169,9 +169,10 @@ class AccessTest {
     @Test
     void streamOfEventsEndsWithItsToken() throws Exception {
         var revoked = server.post("/v1/tokens", Map.of("name", "a"));
-        var brief = server.post("/v1/tokens", Map.of("name", "b", "validSeconds", 2));
+
         try (var http = HttpClient.newHttpClient()) {
             var first = events(http, revoked.text("token"));
+            var brief = server.post("/v1/tokens", Map.of("name", "b", "validSeconds", 5));
             var second = events(http, brief.text("token"));
             assertThat(server.delete("/v1/tokens/" + revoked.text("id")).status()).isEqualTo(200);
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BoltHostileClientsTest {
     private static final int REQUESTS = 4;
     private static final Duration LONG = Duration.ofMinutes(5);
-    private static final Duration SHORT = Duration.ofMillis(500);
+    private static final Duration SHORT = Duration.ofSeconds(4);
     private static final String LOCK = "MATCH (a:A) SET a.x = 1 REMOVE a.x";
 
     @TempDir Path folder;
@@ -68,6 +68,11 @@ final class BoltHostileClientsTest {
 
     private void openPort(int connections, Duration timeouts) {
         port = server.openBolt(new BoltLimits(connections, 1 << 20, timeouts, timeouts, timeouts));
+    }
+
+    /** Only the timeout under test is short, so that no other one ends a slow step. */
+    private void openPort(Duration logon, Duration idle, Duration transfer) {
+        port = server.openBolt(new BoltLimits(10, 1 << 20, logon, idle, transfer));
     }
 
     private BoltSocket client() throws IOException {
@@ -123,7 +128,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void clientThatHasNotLoggedOnGetsLittle() throws IOException {
-        openPort(10, SHORT);
+        openPort(SHORT, LONG, LONG);
         Map<String, Consumer<BoltSocket>> attempts =
                 Map.of(
                         "Unauthorized", client -> client.send(LOGON, Map.of("scheme", "none")),
@@ -197,7 +202,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void idleTransactionLosesItsLocksAndItsNextRequestFails() throws IOException {
-        openPort(10, SHORT);
+        openPort(LONG, SHORT, LONG);
         try (BoltSocket idle = holder();
                 BoltSocket other = client()) {
             other.run(LOCK, -1);
@@ -227,7 +232,7 @@ final class BoltHostileClientsTest {
 
     @Test
     void clientThatDoesNotReadLosesItsConnectionAndItsLocks() throws IOException {
-        openPort(10, SHORT);
+        openPort(LONG, LONG, SHORT);
         try (BoltSocket deaf = holder();
                 BoltSocket other = client()) {
             deaf.run(

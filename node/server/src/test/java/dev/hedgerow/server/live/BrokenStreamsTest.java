@@ -39,6 +39,12 @@ class BrokenStreamsTest {
                     new Limits.Timeouts(
                             Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(1)));
 
+    /** Only the shutdown ends a stream. */
+    private static final Limits SHORT_GRACE =
+            Limits.DEFAULT.with(
+                    new Limits.Timeouts(
+                            Duration.ofMinutes(4), Duration.ofMinutes(4), Duration.ofSeconds(1)));
+
     @TempDir Path folder;
 
     private static void fill(LiveServer server) {
@@ -50,6 +56,8 @@ class BrokenStreamsTest {
             var written = server.post("/v1/graphs/notes/mutate", Map.of("ops", ops));
             assertThat(written.status()).as(written.body()).isEqualTo(200);
         }
+        // a request ends after its response
+        assertNothingRuns(server);
     }
 
     private static Map<String, Object> note(int number) {
@@ -106,8 +114,10 @@ class BrokenStreamsTest {
 
     @Test
     void X3_readerOfAnExportThatStopsReadingFreesWhatItHeld() throws IOException {
-        try (var server = new LiveServer(folder, IMPATIENT)) {
+        try (var server = new LiveServer(folder)) {
             fill(server);
+        }
+        try (var server = new LiveServer(folder, IMPATIENT)) {
             try (Socket reader = exporting(server)) {
                 assertNothingRuns(server);
                 assertThat(reader.isConnected()).isTrue();
@@ -119,7 +129,7 @@ class BrokenStreamsTest {
     @Test
     void X3_restartDuringAnExportCutsItOffVisiblyAndLosesNothing() throws IOException {
         Socket reader;
-        try (var server = new LiveServer(folder, IMPATIENT)) {
+        try (var server = new LiveServer(folder, SHORT_GRACE)) {
             fill(server);
             reader = exporting(server);
         }
@@ -151,7 +161,7 @@ class BrokenStreamsTest {
     @Test
     void X3_restartDuringAnUploadWritesNothingAndLeavesNoFile() throws IOException {
         Socket writer;
-        try (var server = new LiveServer(folder, IMPATIENT)) {
+        try (var server = new LiveServer(folder, SHORT_GRACE)) {
             fill(server);
             writer = connected(server);
             send(

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.ApiResponse;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.service.TableKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -181,6 +182,11 @@ final class ClusterCachesTest {
 
     @Test
     void metricsDescribeTheCluster() {
+        // a pause ends the lease and can cause an election
+        Eventually.holds(ClusterCachesTest::assertMetricsOfAStableCluster);
+    }
+
+    private static void assertMetricsOfAStableCluster() {
         double leaders = 0;
         for (LiveServer each : SERVERS) {
             assertThat(metric(each, "voters")).isEqualTo(NODES);

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
@@ -21,7 +22,6 @@ import dev.hedgerow.store.Stores;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Tuple;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -242,10 +242,10 @@ class DeletedGraphTest {
         return server.post("/v1/graphs/" + graph + "/query", body).status();
     }
 
-    private static List<Path> filesNamed(Path data, String id) throws IOException {
-        try (var files = Files.walk(data)) {
-            return files.filter(file -> file.getFileName().toString().contains(id)).toList();
-        }
+    private static List<Path> filesNamed(Path data, String id) {
+        return FileSearch.below(data).stream()
+                .filter(file -> file.getFileName().toString().contains(id))
+                .toList();
     }
 
     private static List<String> keys(Path data, Subspace subspace, String id) {

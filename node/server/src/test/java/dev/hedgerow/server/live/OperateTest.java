@@ -124,12 +124,13 @@ class OperateTest {
                                     .formatted(code));
             assertThat(server.post("/v1/graphs/towns/query", body).status()).isEqualTo(200);
         }
+        // a query that is not planned before its deadline does not count
         var endless =
                 Map.of(
                         "cypher",
-                        "UNWIND range(1, 1000000000) AS n RETURN count(n)",
+                        "UNWIND range(1, 1000000000) AS n UNWIND range(1, 1000000) AS m RETURN max(n + m)",
                         "timeoutMs",
-                        50);
+                        3_000);
         assertThat(server.post("/v1/graphs/towns/query", endless).code())
                 .isEqualTo("deadline_exceeded");
 
@@ -145,6 +146,6 @@ class OperateTest {
         JsonNode failed = server.get("/v1/queries/slow?sort=count&after=1").json().at("/queries/0");
         assertThat(failed.get("cypher").asString()).startsWith("UNWIND range(?");
         assertThat(failed.get("failures").asInt()).isEqualTo(1);
-        assertThat(failed.get("p99Ms").asDouble()).isGreaterThanOrEqualTo(50);
+        assertThat(failed.get("p99Ms").asDouble()).isGreaterThanOrEqualTo(2_000);
     }
 }

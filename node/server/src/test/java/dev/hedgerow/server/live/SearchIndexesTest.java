@@ -9,13 +9,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,11 +48,10 @@ final class SearchIndexesTest {
                 .toString();
     }
 
-    private static List<Path> indexFiles(LiveServer server) throws IOException {
-        try (Stream<Path> all = Files.walk(server.data())) {
-            return all.filter(file -> server.data().relativize(file).toString().contains("search"))
-                    .toList();
-        }
+    private static List<Path> indexFiles(LiveServer server) {
+        return FileSearch.below(server.data()).stream()
+                .filter(file -> server.data().relativize(file).toString().contains("search"))
+                .toList();
     }
 
     @Test

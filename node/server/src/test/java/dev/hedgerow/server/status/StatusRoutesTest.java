@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StatusRoutesTest {
     @TempDir Path folder;
+    private final Semaphore arrived = new Semaphore(0);
     private volatile boolean ok = true;
     private volatile CountDownLatch answering = new CountDownLatch(0);
     private HttpServer httpServer;
@@ -48,6 +50,7 @@ class StatusRoutesTest {
                         new Liveness(Environment.system(), () -> Duration.ZERO),
                         () -> List.of(new NodeStatus.Check("store", ok, ok ? "" : "is closed")),
                         () -> {
+                            arrived.release();
                             await(answering);
                             return version;
                         },
@@ -138,9 +141,8 @@ class StatusRoutesTest {
                             .limit(64)
                             .map(request -> http.sendAsync(request, BodyHandlers.ofString()))
                             .toList();
-            while (httpServer.running() < 64) {
-                Thread.onSpinWait();
-            }
+            // a request counts as running before it is charged to the quota
+            arrived.acquire(64);
 
             assertThat(get("/metrics").body()).contains("64 requests of clients without a token");
             assertThat(get("/healthz").statusCode()).isEqualTo(200);

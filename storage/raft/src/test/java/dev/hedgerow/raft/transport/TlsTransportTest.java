@@ -8,11 +8,10 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Task;
 import dev.hedgerow.raft.CertificateAuthority;
 import dev.hedgerow.raft.NodeCertificate;
+import dev.hedgerow.raft.Ports;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +38,7 @@ final class TlsTransportTest {
     private static final CertificateAuthority AUTHORITY = authority();
 
     private final List<AutoCloseable> open = new ArrayList<>();
-    private final int port = freePort();
+    private final int port = Ports.reserve();
     private final TlsTransport client = transport(CLIENT, AUTHORITY);
 
     @AfterEach
@@ -51,14 +50,6 @@ final class TlsTransportTest {
 
     private static CertificateAuthority authority() {
         return CertificateAuthority.create("test");
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Trusts {@link #AUTHORITY}, whichever one has issued the certificate. */
@@ -164,7 +155,7 @@ final class TlsTransportTest {
                                             SERVER,
                                             "echo",
                                             new byte[48 << 20],
-                                            Duration.ofSeconds(2)));
+                                            Duration.ofSeconds(6)));
             assertThat(stopped.accept(channel).handshake()).isEqualTo(CLIENT);
 
             assertThatThrownBy(request::await).hasMessageContaining("does not answer");
