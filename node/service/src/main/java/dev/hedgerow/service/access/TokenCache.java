@@ -60,6 +60,9 @@ public final class TokenCache {
     private volatile CommitTimestamp position = CommitTimestamp.ZERO;
     private volatile Deadline trusted;
 
+    /** No revocation that this cache has applied is later. Guarded by the lock. */
+    private CommitTimestamp revoked = CommitTimestamp.ZERO;
+
     private record Row(Optional<byte[]> value, CommitTimestamp at) {}
 
     /**
@@ -172,7 +175,7 @@ public final class TokenCache {
         lock.lock();
         try {
             // otherwise its revocation may have passed already
-            if (!position.isAfter(row.at())) {
+            if (!revoked.isAfter(row.at())) {
                 value.ifPresent(found -> rows.put(key, found));
             }
         } finally {
@@ -191,11 +194,15 @@ public final class TokenCache {
         lock.lock();
         try {
             news.keys().forEach(key -> rows.invalidate(Key.of(SERVICE, Tuple.decode(key))));
-            if (news.all() || trusted.passed(environment.clock())) {
+            boolean dropsAll = news.all() || trusted.passed(environment.clock());
+            if (dropsAll) {
                 rows.invalidateAll();
             }
             if (news.all() || news.upTo().isAfter(position)) {
                 position = news.upTo();
+            }
+            if (dropsAll || !news.keys().isEmpty()) {
+                revoked = position;
             }
             trusted = next;
         } finally {

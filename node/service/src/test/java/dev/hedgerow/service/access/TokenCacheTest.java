@@ -123,6 +123,25 @@ class TokenCacheTest implements CellNetwork {
     }
 
     @Test
+    void readThatAHeartbeatWithoutRevocationsOvertakesIsCached() {
+        beforeAnswer =
+                method -> {
+                    if (method.equals("token.read")) {
+                        registry.transact(tx -> control.cells().create(tx, "west", "standard"));
+                        cache.follow();
+                    }
+                };
+        assertThat(cache.get(TOKEN)).isPresent();
+
+        beforeAnswer =
+                _ -> {
+                    throw HedgerowException.of(Failure.UNAVAILABLE);
+                };
+
+        assertThat(cache.get(TOKEN)).isPresent();
+    }
+
+    @Test
     void testsFailWithoutTheirProtections(@TempDir Path folder) throws Exception {
         String type = "service.access.TokenCache";
         assertThat(
@@ -133,7 +152,7 @@ class TokenCacheTest implements CellNetwork {
                                         folder))
                 .containsInstanceOf(AssertionError.class);
         assertThat(
-                        new Mutant(type, "!position.isAfter(row.at())", "true")
+                        new Mutant(type, "!revoked.isAfter(row.at())", "true")
                                 .run(getClass(), "readThatARevocationOvertakesIsNotCached", folder))
                 .containsInstanceOf(AssertionError.class);
     }
