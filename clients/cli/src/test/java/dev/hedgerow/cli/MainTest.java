@@ -15,10 +15,10 @@ class MainTest {
     private static final Set<String> VERBS =
             Set.of(
                     "Add", "Back", "Bring", "Cancel", "Check", "Choose", "Close", "Count", "Create",
-                    "Delete", "Erase", "Explain", "Export", "Find", "Follow", "Free", "Give",
-                    "Insert", "Let", "List", "Load", "Merge", "Migrate", "Open", "Pin", "Print",
-                    "Read", "Rename", "Return", "Revoke", "Run", "Serve", "Set", "Show", "Start",
-                    "Undo", "Write");
+                    "Delete", "Erase", "Even", "Explain", "Export", "Find", "Follow", "Free",
+                    "Give", "Insert", "Keep", "Let", "Limit", "List", "Load", "Merge", "Migrate",
+                    "Move", "Open", "Pin", "Print", "Read", "Rename", "Return", "Revoke", "Run",
+                    "Serve", "Set", "Show", "Start", "Undo", "Wake", "Write");
 
     private final AnsweringNode node = new AnsweringNode();
 

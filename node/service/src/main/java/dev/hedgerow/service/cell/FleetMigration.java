@@ -118,20 +118,7 @@ public final class FleetMigration implements OperationType<Request> {
             local.run(request, steps);
             return;
         }
-        Survey survey =
-                steps.run(
-                        "find cells",
-                        Survey.class,
-                        () -> {
-                            long begun = parts.store().time().toEpochMilli();
-                            return new Survey(
-                                    matching(request)
-                                            .map(Placement::cell)
-                                            .filter(cell -> cell != Cell.CONTROL)
-                                            .distinct()
-                                            .toList(),
-                                    begun);
-                        });
+        Survey survey = steps.run("find cells", Survey.class, () -> survey(request));
         var start = new Start(request, steps.origin().actor(), steps.id());
         var children =
                 FanOut.ask(
@@ -173,6 +160,17 @@ public final class FleetMigration implements OperationType<Request> {
                                         || (row.epoch() > 1 && row.changed() > survey.millis()),
                         "It has moved meanwhile, and may have the old schema: apply it again"));
         steps.output(ApplySchemaToGraphs.sum(reports));
+    }
+
+    private Survey survey(Request request) {
+        long begun = parts.store().time().toEpochMilli();
+        return new Survey(
+                matching(request)
+                        .map(Placement::cell)
+                        .filter(cell -> cell != Cell.CONTROL)
+                        .distinct()
+                        .toList(),
+                begun);
     }
 
     private Report await(Request request, OperationId child, Steps steps) {
