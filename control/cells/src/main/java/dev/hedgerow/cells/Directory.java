@@ -3,18 +3,22 @@ package dev.hedgerow.cells;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.cells.CellLink.Method;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The registry as any node reads it, with a cache of routes. All but {@link #cached} fail with
+ * The registry as any node reads it, with a cache of routes. Calls that ask it fail with
  * UNAVAILABLE without the control cell. Thread-safe.
  */
 public final class Directory {
@@ -34,7 +38,12 @@ public final class Directory {
     private final CellLink link;
     private final Placements placements;
     // maintenance runs on the calling thread, which keeps simulations deterministic
+    private final Cache<Name, Boolean> free =
+            Caffeine.newBuilder().maximumSize(ROUTES_MAX / 10).executor(Runnable::run).build();
     private final Cache<Name, Route> routes =
+            Caffeine.newBuilder().maximumSize(ROUTES_MAX).executor(Runnable::run).build();
+
+    private final Cache<GraphId, Optional<String>> names =
             Caffeine.newBuilder().maximumSize(ROUTES_MAX).executor(Runnable::run).build();
 
     private record Name(String tenant, String name) {}
@@ -110,6 +119,11 @@ public final class Directory {
         return Optional.ofNullable(routes.getIfPresent(new Name(tenant, nameOrId)));
     }
 
+    /** Whether no graph had the name when this node last heard of it. */
+    public boolean wasFree(String tenant, String name) {
+        return cached(tenant, name).isEmpty() && free.getIfPresent(new Name(tenant, name)) != null;
+    }
+
     public void remember(String tenant, String nameOrId, Route route) {
         routes.put(new Name(tenant, nameOrId), route);
     }
@@ -121,6 +135,11 @@ public final class Directory {
         }
         var name = new Name(tenant, nameOrId);
         Found found = link.call(Cell.CONTROL, RESOLVE, name);
+        if (found.placement().isEmpty()) {
+            free.put(name, true);
+        } else {
+            free.invalidate(name);
+        }
         found.placement()
                 .filter(row ->
                         row.state() == Placement.State.ACTIVE
@@ -141,6 +160,28 @@ public final class Directory {
         return graphs.isEmpty()
                 ? List.of()
                 : link.call(Cell.CONTROL, READ, new Graphs(List.copyOf(graphs))).placements();
+    }
+
+    /**
+     * The names of those graphs that are not deleted. Without the control cell, its last answers if
+     * all are known.
+     */
+    public List<String> names(Set<GraphId> graphs) {
+        var found = new HashMap<GraphId, Optional<String>>();
+        try {
+            graphs.forEach(graph -> found.put(graph, Optional.empty()));
+            read(graphs).stream()
+                    .filter(row -> row.state().isLive())
+                    .forEach(row -> found.put(row.graph(), Optional.of(row.name())));
+            names.putAll(found);
+        } catch (HedgerowException e) {
+            Map<GraphId, Optional<String>> known = names.getAllPresent(graphs);
+            if (e.failure() != Failure.UNAVAILABLE || known.size() < graphs.size()) {
+                throw e;
+            }
+            found.putAll(known);
+        }
+        return found.values().stream().flatMap(Optional::stream).sorted().toList();
     }
 
     /** See {@link Placements#explain}. */

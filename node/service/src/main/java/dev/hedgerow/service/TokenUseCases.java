@@ -1,6 +1,5 @@
 package dev.hedgerow.service;
 
-import dev.hedgerow.cells.Placement;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -235,12 +234,8 @@ public final class TokenUseCases {
 
     /** The patterns of a scope and the names of its graphs. Deleted ones have none. */
     public List<String> names(Scope scope) {
-        List<Placement> named = scope.graphs().map(fleet.directory()::read).orElse(List.of());
-        return Stream.concat(
-                        scope.patterns().stream(),
-                        named.stream().filter(row -> row.state().isLive()).map(Placement::name))
-                .sorted()
-                .toList();
+        List<String> named = scope.graphs().map(fleet.directory()::names).orElse(List.of());
+        return Stream.concat(scope.patterns().stream(), named.stream()).sorted().toList();
     }
 
     /**

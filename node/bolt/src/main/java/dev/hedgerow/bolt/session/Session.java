@@ -101,9 +101,6 @@ public final class Session implements Runnable {
     @Override
     public void run() {
         try {
-            if (client instanceof Client.Member(Login forwarded, _)) {
-                logOn(forwarded);
-            }
             while (step()) {
                 // each step answers one request
             }
@@ -123,6 +120,10 @@ public final class Session implements Runnable {
     /** Returns whether the session goes on. */
     private boolean step() {
         try {
+            if (login == null && client instanceof Client.Member(Login forwarded, _)) {
+                // a failure is the answer to the first request
+                logOn(forwarded);
+            }
             Request request = next();
             if (request.kind() == Request.Kind.GOODBYE) {
                 return false;

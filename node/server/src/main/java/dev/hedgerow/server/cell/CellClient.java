@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.Problems;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
+import dev.hedgerow.service.Principal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,6 +65,7 @@ public final class CellClient implements CellNetwork, AutoCloseable {
 
     private final Quota cells = new Quota("the route to the cell", OPEN_MAX, 0);
     private final Quota tenants = new Quota("the tenant", OPEN_MAX / 2, 0);
+    private final Quota tokens = new Quota("the token", OPEN_MAX / 4, 0);
     private final Map<String, Deadline> suspects = new ConcurrentHashMap<>();
     private final Set<String> probed = ConcurrentHashMap.newKeySet();
     private final Set<Exchange> open = ConcurrentHashMap.newKeySet();
@@ -108,14 +110,17 @@ public final class CellClient implements CellNetwork, AutoCloseable {
     }
 
     /**
-     * @throws HedgerowException OVERLOADED if too many requests to the cell are open, in all or for
-     *     the tenant
+     * @param isWatch streams of events count apart, because they last, and one call opens many
+     * @throws HedgerowException OVERLOADED if too many requests to the cell are open: in all, for
+     *     the tenant, or for the token
      */
-    Exchange open(Topology.Peer peer, Cell.Member member, String tenant) {
+    Exchange open(Topology.Peer peer, Cell.Member member, Principal caller, boolean isWatch) {
+        String pool = peer.name() + (isWatch ? " for events" : "");
         var share = new Reservation();
         try {
-            share.join(tenants, tenant + " in the cell " + peer.name());
-            share.join(cells, peer.name());
+            share.join(tokens, caller.account() + " in the cell " + pool);
+            share.join(tenants, caller.tenant() + " in the cell " + pool);
+            share.join(cells, pool);
         } catch (HedgerowException e) {
             share.close();
             throw e;

@@ -4,6 +4,7 @@ import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Router;
 import dev.hedgerow.cells.Topology;
+import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.Call;
@@ -59,8 +60,8 @@ final class Forwarder {
                     GRAPH,
                     CellClient.TICKET);
 
-    /** Refusals before a node has begun a request. */
-    private static final Set<Failure> NOT_BEGUN = Set.of(Failure.SHUTTING_DOWN, Failure.NOT_READY);
+    /** Failures of one member, which another one need not have. */
+    private static final Set<Failure> OF_MEMBER = Set.of(Failure.SHUTTING_DOWN, Failure.NOT_READY);
 
     private final CellLink link;
     private final CellClient client;
@@ -122,7 +123,9 @@ final class Forwarder {
         boolean isRead = visit.route().method().equals("GET");
         boolean canRepeat = isRead || call.key().isPresent();
         HttpRequest.Builder request = request(visit, hop, member);
-        CellClient.Exchange exchange = client.open(peer, member, visit.principal().tenant());
+        CellClient.Exchange exchange =
+                client.open(
+                        peer, member, visit.principal(), visit.route().path().equals("/v1/events"));
         boolean isRelayed = false;
         try {
             HttpResponse<InputStream> response = exchange.send(request, isRead);
@@ -162,7 +165,8 @@ final class Forwarder {
                         && problem.context().containsKey(CellLink.UNREACHABLE))) {
             throw problem;
         }
-        if (hasAnotherMember && NOT_BEGUN.contains(problem.failure())) {
+        if (problem.context().containsKey(AdmissionControl.NOT_BEGUN)
+                || (hasAnotherMember && OF_MEMBER.contains(problem.failure()))) {
             throw HedgerowException.of(Failure.UNAVAILABLE, String.valueOf(problem.getMessage()));
         }
     }

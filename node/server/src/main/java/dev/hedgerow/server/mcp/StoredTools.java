@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -124,21 +125,27 @@ final class StoredTools {
         return name.contains(SEPARATOR);
     }
 
-    /** The first tools of the caller, by graph and name. */
+    /** The first tools of the caller, by graph and name. A graph that cannot answer has none. */
     List<Tool> list() {
-        return tools(_ -> true, _ -> true, LISTED_MAX);
+        return tools(this::availableQueries, _ -> true, LISTED_MAX);
     }
 
     Optional<Tool> find(String name) {
-        return tools(graph -> name.startsWith(prefix(graph)), name::equals, 1).stream().findFirst();
+        return tools(
+                        graph -> name.startsWith(prefix(graph)) ? queries(graph) : List.of(),
+                        name::equals,
+                        1)
+                .stream()
+                .findFirst();
     }
 
-    private List<Tool> tools(Predicate<String> graphs, Predicate<String> names, int limit) {
+    private List<Tool> tools(
+            Function<String, List<Map<?, ?>>> queries, Predicate<String> names, int limit) {
         var tools = new ArrayList<Tool>();
         for (Object each : ReadTools.list(self, "graphs")) {
             String graph = String.valueOf(each);
-            if (tools.size() < limit && graphs.test(graph)) {
-                queries(graph).stream()
+            if (tools.size() < limit) {
+                queries.apply(graph).stream()
                         .filter(query -> isOffered(String.valueOf(query.get("kind"))))
                         .filter(query -> names.test(name(graph, String.valueOf(query.get("name")))))
                         .limit(limit - tools.size())
@@ -153,6 +160,17 @@ final class StoredTools {
         return kind.equals("mutation")
                 ? !"read".equals(self.get("right"))
                 : kind.equals("saved") || isLimited();
+    }
+
+    private List<Map<?, ?>> availableQueries(String graph) {
+        try {
+            return queries(graph);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.UNAVAILABLE && e.failure() != Failure.CORRUPT) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     private List<Map<?, ?>> queries(String graph) {

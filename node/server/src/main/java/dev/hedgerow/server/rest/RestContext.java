@@ -4,6 +4,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -27,6 +28,7 @@ import dev.hedgerow.service.UseCases.Quotas;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -125,7 +127,9 @@ public final class RestContext {
         return started.get()
                 .orElseThrow(() ->
                         HedgerowException.of(
-                                Failure.NOT_READY, "The node is starting; try again in a moment"));
+                                Failure.NOT_READY,
+                                "The node is starting; try again in a moment",
+                                Map.of(AdmissionControl.NOT_BEGUN, true)));
     }
 
     /**

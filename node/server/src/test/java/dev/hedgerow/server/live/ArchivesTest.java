@@ -425,4 +425,26 @@ final class ArchivesTest {
                 .asString()
                 .contains("purged rows");
     }
+
+    @Test
+    void damagedArchiveDoesNotStopTheSchemaChangeOfOtherGraphs() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            List.of("sale", "shop", "stock").forEach(server::towns);
+            hibernate(server);
+            Files.writeString(objects("hibernated").getFirst(), "damaged");
+
+            var change =
+                    server.post(
+                            "/v1/schema/apply",
+                            Map.of(
+                                    "graphs",
+                                    "s*",
+                                    "schema",
+                                    LiveServer.TOWNS + "node More { code: String @key }"));
+
+            var report = server.ended(change.text("id")).path("output");
+            assertThat(report.path("changed").asInt(0)).isEqualTo(2);
+            assertThat(report.path("failures").toString()).contains("shop", "stays hibernated");
+        }
+    }
 }

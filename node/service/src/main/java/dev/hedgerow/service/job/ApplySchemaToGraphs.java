@@ -2,6 +2,7 @@ package dev.hedgerow.service.job;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.kernel.Failure;
@@ -36,6 +37,9 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
     private static final int GRAPHS_MAX = 490_000;
 
     private static final int PAGE = 1_000;
+
+    /** Instead of the version of a graph that could not be opened when it was listed. */
+    private static final int UNKNOWN = 0;
 
     private final Store store;
     private final Graphs graphs;
@@ -185,13 +189,15 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
     }
 
     private Optional<ListedGraph> listed(GraphId id) {
-        return find(id).map(
-                        graph -> new ListedGraph(id.value(), graph.schema(Branch.MAIN).version()));
-    }
-
-    /** The graph, unless it was deleted meanwhile. */
-    private Optional<Graph> find(GraphId id) {
-        return graphs.find(id).map(_ -> graphs.open(id));
+        try {
+            return graphs.find(id)
+                    .map(entry ->
+                            new ListedGraph(
+                                    id.value(), graphs.open(entry).schema(Branch.MAIN).version()));
+        } catch (HedgerowException e) {
+            throwIfOfTheOperation(e);
+            return Optional.of(new ListedGraph(id.value(), UNKNOWN));
+        }
     }
 
     private Report migrate(
@@ -202,18 +208,23 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
         long at = done;
         for (ListedGraph listed : page.graphs()) {
             steps.progress().at(at++, total, "graphs");
-            Optional<Graph> graph = find(new GraphId(listed.id()));
-            if (graph.isPresent()) {
+            Optional<CatalogEntry> entry = graphs.find(new GraphId(listed.id()));
+            if (entry.isPresent()) {
                 try {
-                    checkProtection(graph.get(), request);
-                    if (migrate(graph.get(), listed.version(), schema, steps)) {
+                    Graph graph = graphs.open(entry.get());
+                    checkProtection(graph, request);
+                    int before =
+                            listed.version() == UNKNOWN
+                                    ? graph.schema(Branch.MAIN).version()
+                                    : listed.version();
+                    if (migrate(graph, before, schema, steps)) {
                         changed++;
                     } else {
                         unchanged++;
                     }
                 } catch (HedgerowException e) {
                     throwIfOfTheOperation(e);
-                    String name = graph.get().entry().name();
+                    String name = entry.get().name();
                     failures.add(new FailedGraphs(reason(e), 1, List.of(name)));
                 }
             }

@@ -1,6 +1,7 @@
 package dev.hedgerow.service.move;
 
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Deadline;
@@ -96,7 +97,7 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
                         steps.origin().tenant(),
                         steps.id().value(),
                         parts.graphs().lastEntry(graph).created());
-        var remaining = new ArrayList<String>();
+        var remaining = new ArrayList<>(namesakes(parts.graphs().lastEntry(graph)));
         for (int cell : parts.store().transact(tx -> Moves.copies(tx, graph.value()))) {
             if (cell == link.self()) {
                 continue;
@@ -125,6 +126,23 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
             }
         }
         return remaining;
+    }
+
+    /** Deleted graphs of other cells that had this name, and so perhaps the same rows. */
+    private List<String> namesakes(CatalogEntry graph) {
+        try {
+            return parts
+                    .cells()
+                    .directory()
+                    .resolve(graph.tenant(), graph.name())
+                    .deleted()
+                    .stream()
+                    .filter(row -> row.cell() != parts.cells().link().self())
+                    .map(row -> "the deleted graph %s had the same name".formatted(row.graph()))
+                    .toList();
+        } catch (HedgerowException e) {
+            return List.of("any deleted graph of the same name in another cell. " + e.getMessage());
+        }
     }
 
     @Override

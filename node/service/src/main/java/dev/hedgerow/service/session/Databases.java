@@ -6,6 +6,7 @@ import dev.hedgerow.cells.Router;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.service.AccessLevel;
@@ -57,8 +58,7 @@ public final class Databases {
     public CypherUseCases.Location locate(Principal principal, String user, Optional<String> name) {
         boolean isHome =
                 name.map(text ->
-                                text.equals(HOME)
-                                        || (text.equals(SYSTEM) && !exists(principal, SYSTEM)))
+                                text.equals(HOME) || (text.equals(SYSTEM) && !hasSystem(principal)))
                         .orElse(true);
         String address = isHome ? home(principal, user) : name.orElseThrow();
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
@@ -74,14 +74,32 @@ public final class Databases {
             var _ = create(principal, HOME, true);
             owner = fleet.router().owner(principal.tenant(), HOME);
         }
-        return owner.cell() != fleet.link().self()
-                        && owner.graph()
-                                .filter(id -> principal.scope().includes(id, parsed.graph()))
-                                .isPresent()
-                ? new CypherUseCases.Elsewhere(
-                        name.orElse(address), owner.graph().get(), owner.cell())
-                : new Database(
-                        name.orElse(address), open(principal, parsed.graph()), parsed.view());
+        if (owner.graph().isPresent() && owner.cell() == fleet.link().self()) {
+            return new Database(
+                    name.orElse(address), open(principal, parsed.graph()), parsed.view());
+        }
+        // only the owner knows the name behind an id, which a pattern must match
+        GraphId id =
+                owner.graph()
+                        .filter(found ->
+                                principal.scope().includes(found, parsed.graph())
+                                        || (GraphId.matches(parsed.graph())
+                                                && exists(principal, parsed.graph())))
+                        .orElseThrow(() -> authorizer.missing(principal, parsed.graph()));
+        return new CypherUseCases.Elsewhere(name.orElse(address), id, owner.cell());
+    }
+
+    /** Without the control cell, its last answer for the tenant counts. */
+    private boolean hasSystem(Principal principal) {
+        try {
+            return exists(principal, SYSTEM);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.UNAVAILABLE
+                    || !fleet.directory().wasFree(principal.tenant(), SYSTEM)) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private String home(Principal principal, String user) {
