@@ -41,6 +41,7 @@ public final class CellLink {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final System.Logger LOG = System.getLogger(CellLink.class.getName());
     private final int self;
+    private final long generation;
     private final String key;
     private final CellNetwork network;
     private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
@@ -50,12 +51,13 @@ public final class CellLink {
     /** A short call whose request and answer travel as JSON. */
     public record Method<Q, A>(String name, Class<Q> request, Class<A> answer) {}
 
-    record Known(int cell, long version) {}
+    record Known(int cell, long generation, long version) {}
 
     record Update(Optional<Topology> topology) {}
 
-    CellLink(int self, String key, Topology topology, CellNetwork network) {
+    CellLink(int self, long generation, String key, Topology topology, CellNetwork network) {
         this.self = self;
+        this.generation = generation;
         this.key = key;
         this.topology = topology;
         this.network = network;
@@ -83,7 +85,7 @@ public final class CellLink {
     public Topology refresh() {
         Topology known = topology;
         try {
-            call(Cell.CONTROL, TOPOLOGY, new Known(self, known.version()))
+            call(Cell.CONTROL, TOPOLOGY, new Known(self, generation, known.version()))
                     .topology()
                     .filter(next ->
                             topology.version() == known.version()
@@ -261,17 +263,17 @@ public final class CellLink {
     }
 
     /**
-     * Present once another cell has said that this one is removed. Its graphs can have successors,
-     * so it must serve nothing.
+     * Present once another cell has said that this one is removed, or has another store. Its graphs
+     * can have successors, so it must serve nothing.
      */
     public Optional<HedgerowException> removal() {
         return isRemoved ? Optional.of(removal(self)) : Optional.empty();
     }
 
-    private static HedgerowException removal(int cell) {
+    static HedgerowException removal(int cell) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
-                "Cell %d was removed from its fleet: stop its nodes, and ask another one"
+                "Cell %d was removed from its fleet, or restored elsewhere: stop its nodes, and ask another one"
                         .formatted(cell),
                 Map.of(REMOVED, cell));
     }

@@ -32,7 +32,7 @@ public final class Directory {
             new Method<>("registry.read", Graphs.class, Some.class);
     private static final Method<Wish, Explanation> EXPLAIN =
             new Method<>("registry.explain", Wish.class, Explanation.class);
-    private static final Method<Boolean, Boolean> PING =
+    static final Method<Boolean, Boolean> PING =
             new Method<>("cell.ping", Boolean.class, Boolean.class);
     private static final int PINGS_MAX = 3;
     private final CellLink link;

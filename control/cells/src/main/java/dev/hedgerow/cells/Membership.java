@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -13,7 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * The place of a node's store in a fleet: its number, its join, and its heartbeats. A new store is
@@ -26,6 +31,10 @@ public final class Membership {
     public static final Duration INVITATION_VALID = Duration.ofHours(1);
     private static final Key SELF = Rows.SPACE.key("self");
     private static final Key PEERS = Rows.SPACE.key("peers");
+    private static final Key GENERATION = Rows.SPACE.key("own-generation");
+    private static final int BATCH = 2_000;
+    private static final CellLink.Method<Succession, Long> SUCCEED =
+            new CellLink.Method<>("cell.succeed", Succession.class, Long.class);
     private static final CellLink.Method<Join, Welcome> JOIN =
             new CellLink.Method<>(CellLink.JOIN, Join.class, Welcome.class);
     private static final CellLink.Method<Heartbeat, Integer> REPORT =
@@ -35,13 +44,17 @@ public final class Membership {
     private final Environment environment;
     private final CellRegistry cells;
     private final String key;
+    private final long generation;
     private final CellLink link;
 
     private record Join(int cell, String secret, String instance) {}
 
     private record Welcome(String key, Topology topology) {}
 
-    private record Heartbeat(int cell, String name, Tier tier, Cell.Report report) {}
+    private record Succession(int cell, long generation, String instance) {}
+
+    private record Heartbeat(
+            int cell, long generation, String name, Tier tier, Cell.Report report) {}
 
     /** Needs no other cell. */
     public Membership(Store store, CellNetwork network, Environment environment) {
@@ -58,17 +71,12 @@ public final class Membership {
                         number == Cell.CONTROL
                                 ? topology(tx.snapshot(), number)
                                 : Rows.json(tx, PEERS, Topology.class).orElseThrow());
-        this.link = new CellLink(number, key, known, network);
+        this.generation = store.transact(tx -> generation(tx, GENERATION));
+        this.link = new CellLink(number, generation, key, known, network);
         if (link.isControl()) {
             link.serve(JOIN, join -> store.transact(tx -> admit(tx, join)));
-            link.serve(
-                    REPORT,
-                    beat ->
-                            store.transact(tx -> {
-                                cells.recall(tx, beat.cell(), beat.name(), beat.tier());
-                                cells.report(tx, beat.cell(), beat.report());
-                                return beat.cell();
-                            }));
+            link.serve(REPORT, beat -> store.transact(tx -> record(tx, beat)));
+            link.serve(SUCCEED, next -> store.transact(tx -> nextGeneration(tx, next)));
             link.serve(CellLink.TOPOLOGY, this::update);
         } else {
             link.serve(
@@ -97,8 +105,118 @@ public final class Membership {
         return cells;
     }
 
+    private static long generation(Reader reader, Key key) {
+        return reader.get(key).map(row -> row.tuple().number(0)).orElse(0L);
+    }
+
+    private static Key generationOf(int cell) {
+        return Rows.SPACE.key("generation", cell);
+    }
+
+    /**
+     * Refuses the former store of a cell that was restored. Returns the generation in the registry.
+     */
+    private static long fence(Reader reader, int cell, long claimed) {
+        long newest = generation(reader, generationOf(cell));
+        if (claimed < newest) {
+            throw CellLink.removal(cell);
+        }
+        return newest;
+    }
+
+    private int record(Transaction tx, Heartbeat beat) {
+        // a restored registry can be behind
+        if (fence(tx, beat.cell(), beat.generation()) < beat.generation()) {
+            tx.put(generationOf(beat.cell()), Tuple.of(beat.generation()));
+        }
+        cells.recall(tx, beat.cell(), beat.name(), beat.tier());
+        cells.report(tx, beat.cell(), beat.report());
+        return beat.cell();
+    }
+
+    private static long nextGeneration(Transaction tx, Succession next) {
+        long raised = Math.max(generation(tx, generationOf(next.cell())), next.generation()) + 1;
+        tx.put(generationOf(next.cell()), Tuple.of(raised));
+        // the backup has the id of an instance that can have been replaced since
+        tx.delete(Rows.SPACE.key("replaced", next.instance()));
+        return raised;
+    }
+
+    /**
+     * Makes this restored store the one of its cell. The generation is a fencing token: a former
+     * store serves nothing after its next contact with the control cell. The caller then opens a
+     * new {@link Membership}.
+     *
+     * @throws HedgerowException WRONG_STATE while a node of the cell answers; UNAVAILABLE without
+     *     the control cell
+     */
+    public void succeed(InstanceId instance) {
+        // the backup can be of an earlier generation, which would get no topology
+        Topology current =
+                link.call(
+                                Cell.CONTROL,
+                                CellLink.TOPOLOGY,
+                                new CellLink.Known(link.self(), Long.MAX_VALUE, -1))
+                        .topology()
+                        .orElseThrow();
+        Topology.Peer own = current.peer(link.self()).orElseThrow();
+        byte[] ping = Rows.JSON.writeValueAsBytes(true);
+        FanOut.ask(
+                        environment.threads(),
+                        own.members(),
+                        member ->
+                                link.call(own, member, Directory.PING.name(), ping, CellLink.SHORT))
+                .answers()
+                .keySet()
+                .stream()
+                .findFirst()
+                .ifPresent(member -> {
+                    throw HedgerowException.of(
+                            Failure.WRONG_STATE,
+                            "The cell %s still answers at %s. Stop its nodes first, or start this one with --restore-as copy"
+                                    .formatted(own.name(), member.url()));
+                });
+        long next =
+                link.call(
+                        Cell.CONTROL,
+                        SUCCEED,
+                        new Succession(link.self(), generation, instance.value()));
+        store.transact(tx -> {
+            tx.put(GENERATION, Tuple.of(next));
+            return next;
+        });
+    }
+
+    /**
+     * Makes a store forget its fleet, its key and any registry, as if it were new. Can be repeated.
+     */
+    public static void leave(Store store) {
+        // until the end the store can open as what it was
+        Set<String> last = Set.of("self", "peers", "own-generation", "generation", "cell", "tier");
+        List<Key> keys =
+                store.transact(tx ->
+                        Rows.stream(tx.snapshot(), KeyRange.all(Rows.SPACE))
+                                .map(Reader.Entry::key)
+                                .toList());
+        var isLast =
+                keys.stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        key -> last.contains(key.tuple().string(0))));
+        Stream.concat(
+                        isLast.getOrDefault(false, List.of()).stream()
+                                .gather(Gatherers.windowFixed(BATCH)),
+                        Stream.of(isLast.getOrDefault(true, List.of())))
+                .forEach(batch ->
+                        store.transact(tx -> {
+                            batch.forEach(tx::delete);
+                            return batch;
+                        }));
+    }
+
     private CellLink.Update update(CellLink.Known known) {
         try (var now = store.snapshot()) {
+            var _ = fence(now, known.cell(), known.generation());
             return new CellLink.Update(
                     CellRegistry.version(now) == known.version()
                             ? Optional.empty()
@@ -209,6 +327,7 @@ public final class Membership {
         var link =
                 new CellLink(
                         invitation.cell(),
+                        0,
                         "",
                         new Topology(
                                 0,
@@ -240,6 +359,7 @@ public final class Membership {
                         REPORT,
                         new Heartbeat(
                                 link.self(),
+                                generation,
                                 link.topology().peer(link.self()).orElseThrow().name(),
                                 link.topology().tier(),
                                 own)));

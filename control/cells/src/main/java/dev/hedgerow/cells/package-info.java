@@ -11,6 +11,7 @@
  * ("report", cell)                  its last heartbeat, as JSON
  * ("invitation", cell)              (hash of the join secret, expiry, instance that used it)
  * ("replaced", instance)            its heartbeats are refused
+ * ("generation", cell)              the number of its restores; older stores are refused
  * ("tier", name)                    JSON
  * ("topology")                      counter: changes of cells, members and tiers
  * ("placement", graph)              see PlacementRows; a tombstone after a purge
@@ -30,6 +31,7 @@
  * <pre>
  * ("self")                          (number, key, receipt of the join token)
  * ("peers")                         the last topology, for a start without the control cell
+ * ("own-generation")                of this store
  * ("outcome", graph)                (claim, whether it committed)
  * </pre>
  *

@@ -52,7 +52,8 @@ final class OfflineCommands {
             return
 """
 Start it with: hedgerow up --data %s
-At its first start the node writes a new administrator's token. %s\
+A cell of a fleet also needs --restore-as copy, or --restore-as cell, which keeps the fleet's tokens.
+Otherwise the node writes a new administrator's token at its first start. %s\
 """
                     .formatted(
                             data,

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The part of a node in a fleet.
@@ -21,9 +22,35 @@ public record CellOptions(
         Duration grace,
         Optional<Path> authority,
         Optional<Provider> provider,
-        boolean isOnVolume) {
+        boolean isOnVolume,
+        Optional<Role> role) {
     private static final int GRACE_SECONDS_MIN = 10;
     private static final int GRACE_SECONDS_MAX = 86_400;
+
+    /** What a store becomes that was restored from the backup of a cell. */
+    public enum Role {
+        CELL,
+        COPY
+    }
+
+    private static Optional<Role> role(ConfigurationReader reader) {
+        Optional<Role> role =
+                Stream.of(Role.values())
+                        .filter(each ->
+                                each.name().equalsIgnoreCase(reader.text(NodeOption.RESTORE_AS)))
+                        .findFirst();
+        if (role.isEmpty() && reader.isSet(NodeOption.RESTORE_AS)) {
+            reader.reject(NodeOption.RESTORE_AS, "expected cell or copy", "");
+        }
+        if (role.equals(Optional.of(Role.COPY))) {
+            // a copy has the name 'control', and would write to the backups of that cell
+            Stream.of(NodeOption.BACKUP_INTERVAL, NodeOption.ON_VOLUME, NodeOption.CELL_TOKEN)
+                    .filter(reader::isSet)
+                    .forEach(option ->
+                            reader.reject(option, "is not for --restore-as copy", "leave it out"));
+        }
+        return role;
+    }
 
     static CellOptions read(ConfigurationReader reader) {
         Function<NodeOption, Optional<String>> given =
@@ -54,7 +81,8 @@ public record CellOptions(
                 given.apply(NodeOption.TLS_AUTHORITY)
                         .map(file -> reader.directory(NodeOption.TLS_AUTHORITY, file)),
                 VolumeStart.provider(reader),
-                reader.isSet(NodeOption.ON_VOLUME));
+                reader.isSet(NodeOption.ON_VOLUME),
+                role(reader));
     }
 
     /** {@code HOST:PORT} for other cells, from that at which the node listens. */

@@ -2,7 +2,6 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Membership;
-import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cells.Tier;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
@@ -59,7 +58,7 @@ import java.util.function.Consumer;
 /** All components of a node except its servers. */
 public final class Node implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Node.class.getName());
-    private static final int SUBGRAPHS_MAX = 100;
+
     private static final String DEPOSED =
             "A newer process has joined as this instance; this one is rejected from now on";
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
@@ -94,7 +93,9 @@ public final class Node implements AutoCloseable {
             volumes.create(identity.volume());
         }
         cellClient = new CellClient(environment);
-        cells = cells(configuration, identity, environment);
+        cells =
+                new CellStart(configuration, store, cellClient, environment)
+                        .open(identity, restoredDataFolder.isDue());
         Instance joined = register(identity, spec(configuration, address));
         Volume volume = attach(identity.volume(), joined, configuration.cell());
         var operations = new Operations(store, cells.link().self(), environment);
@@ -152,24 +153,6 @@ public final class Node implements AutoCloseable {
                 tables,
                 cluster,
                 egress(configuration),
-                environment);
-    }
-
-    private Cells cells(
-            NodeConfiguration configuration, Identity identity, Environment environment) {
-        configuration
-                .cell()
-                .token()
-                .ifPresent(token -> Membership.join(store, cellClient, token, identity.instance()));
-        if (configuration.cell().isOnVolume()) {
-            VolumeStart.requireCell(store, identity.volume());
-        }
-        UseCases.Quotas quotas = configuration.quotas();
-        return Cells.open(
-                store,
-                cellClient,
-                new Placements.Limits(
-                        quotas.tenant().graphs(), quotas.token().graphs(), SUBGRAPHS_MAX),
                 environment);
     }
 

@@ -68,6 +68,11 @@ public enum NodeOption {
             "none",
             "a token",
             "Makes a new node the first one of a [cell](fleet.md). `hedgerow cell create` prints the token. Later starts do not need it."),
+    RESTORE_AS(
+            "restore-as",
+            "none",
+            "cell or copy",
+            "For the first start from the [backup of a cell](archives.md#backups-of-a-cell): whether the node takes the place of that cell, or runs alone outside the fleet. Later starts do not need it."),
     PROVIDER(
             "provider",
             "none",

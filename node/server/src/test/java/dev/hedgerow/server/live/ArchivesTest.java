@@ -372,7 +372,7 @@ final class ArchivesTest {
                         folder.resolve("fetched"));
                 RestoredDataFolder.restore(folder.resolve("fetched"), data, false);
                 Files.writeString(data.resolve("token"), fleet.control().token());
-                fleet.start("east");
+                fleet.startRestored("east");
 
                 assertThat(towns(fleet.control(), "awake")).isEqualTo("awake second");
                 assertThat(isHibernated(fleet.control())).isTrue();

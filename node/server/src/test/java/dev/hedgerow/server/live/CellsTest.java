@@ -506,7 +506,7 @@ class CellsTest {
         fleet.stop("control");
         DurableFiles.delete(control.data());
         RestoredDataFolder.restore(folder.resolve("backup"), control.data(), false);
-        fleet.start("control");
+        fleet.startRestored("control");
 
         JsonNode plan = run("/v1/fleet/reconcile", Map.of());
         assertThat(plan.get("findings")).hasSize(4).allMatch(each -> each.hasNonNull("repair"));

@@ -62,6 +62,13 @@ final class LiveFleet implements AutoCloseable {
         running.remove(cell);
     }
 
+    /** The first start from a backup. */
+    void startRestored(String cell) throws IOException {
+        var all = new ArrayList<>(flags);
+        all.addAll(List.of("--restore-as", "cell"));
+        running.put(cell, LiveServer.withFlags(folder.resolve(cell), all));
+    }
+
     /** On another port than before. */
     void start(String cell) throws IOException {
         running.put(cell, LiveServer.withFlags(folder.resolve(cell), flags));

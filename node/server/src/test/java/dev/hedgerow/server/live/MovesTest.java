@@ -439,7 +439,7 @@ final class MovesTest {
                         folder.resolve("before-" + backup.getFileName()));
         RestoredDataFolder.restore(backup, folder.resolve("east/data"), false);
         Files.copy(lost.resolve("token"), folder.resolve("east/data/token"));
-        fleet.start("east");
+        fleet.startRestored("east");
     }
 
     private String repair() {

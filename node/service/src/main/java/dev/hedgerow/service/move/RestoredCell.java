@@ -4,6 +4,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Topology;
 import dev.hedgerow.graph.DeletedGraphs;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -11,9 +12,12 @@ import dev.hedgerow.moves.Custody;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.retention.GraphDeletion;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Gatherers;
 
@@ -34,6 +38,7 @@ public final class RestoredCell {
     private final Moves moves;
     private final GraphDeletion deletion;
     private final CellLink link;
+    private final DeletedGraphs catalog;
 
     record Claim(List<String> graphs, long epoch) {}
 
@@ -47,6 +52,7 @@ public final class RestoredCell {
         this.parts = parts;
         this.moves = moves;
         this.deletion = deletion;
+        catalog = new DeletedGraphs(parts.store(), parts.graphs());
         link = parts.cells().link();
         link.serve(CLAIMS, this::answer);
     }
@@ -88,7 +94,13 @@ public final class RestoredCell {
             return;
         }
         List<Placement> rows =
-                parts.store().transact(tx -> parts.graphs().all(tx.snapshot()).toList()).stream()
+                parts
+                        .store()
+                        .transact(tx ->
+                                catalog.stored(tx.snapshot(), "")
+                                        .map(each -> each.entry().id())
+                                        .toList())
+                        .stream()
                         .gather(Gatherers.windowFixed(PAGE))
                         .flatMap(page -> parts.cells().directory().read(page).stream())
                         .toList();
@@ -104,12 +116,28 @@ public final class RestoredCell {
                             "The graph '%s' has left this cell since the backup, and cell %d does not confirm that it has it. Start this node again when that cell answers"
                                     .formatted(row.name(), row.cell()));
                 });
-        // the registry can be from an even older backup
-        var catalog = new DeletedGraphs(parts.store(), parts.graphs());
-        follow(
-                rows.stream()
-                        .filter(row -> row.changed() > catalog.changed(row.graph()).toEpochMilli())
-                        .toList());
+
+        follow(rows.stream().filter(this::isNewer).toList());
+    }
+
+    /**
+     * The registry can be from an even older backup. A spare name is left by an interrupted start.
+     */
+    private boolean isNewer(Placement row) {
+        return row.changed() > catalog.changed(row.graph()).toEpochMilli()
+                || parts.graphs().lastEntry(row.graph()).name().equals(spareName(row.graph()));
+    }
+
+    /** Empty unless the graph can be undeleted here. */
+    private Optional<CatalogEntry> deleted(Reader reader, GraphId graph) {
+        return catalog.isOwned(reader, graph)
+                ? catalog.find(reader, parts.graphs().lastEntry(graph))
+                        .map(DeletedGraphs.DeletedGraph::entry)
+                : Optional.empty();
+    }
+
+    private void undelete(Transaction tx, GraphId graph) {
+        deleted(tx, graph).ifPresent(entry -> deletion.undelete(tx, entry, spareName(graph)));
     }
 
     private List<Claim> claims(Topology.Peer peer, Set<Integer> silent) {
@@ -133,7 +161,11 @@ public final class RestoredCell {
     private void giveUp(Claim claim, int owner) {
         List<String> here =
                 claim.graphs().stream()
-                        .filter(graph -> parts.graphs().find(new GraphId(graph)).isPresent())
+                        .filter(graph ->
+                                parts.graphs().find(new GraphId(graph)).isPresent()
+                                        || parts.store()
+                                                .transact(tx -> deleted(tx, new GraphId(graph)))
+                                                .isPresent())
                         .toList();
         if (here.contains(claim.graphs().getFirst())) {
             parts.store()
@@ -143,7 +175,10 @@ public final class RestoredCell {
                                 here,
                                 claim.epoch(),
                                 owner,
-                                graph -> new GraphCargo(parts).cancelWork(tx, graph));
+                                graph -> {
+                                    undelete(tx, new GraphId(graph));
+                                    new GraphCargo(parts).cancelWork(tx, graph);
+                                });
                         return here;
                     });
         }
@@ -169,17 +204,21 @@ public final class RestoredCell {
     private void follow(List<Placement> rows) {
         for (Placement row : rows) {
             if (row.state() == Placement.State.FREED) {
-                keep(row);
-            } else if (!row.state().isLive()) {
-                parts.store()
-                        .transact(tx -> {
+                parts.graphs().find(row.graph()).ifPresent(_ -> keep(row));
+                continue;
+            }
+            parts.store()
+                    .transact(tx -> {
+                        if (row.state().isLive()) {
+                            undelete(tx, row.graph());
+                        } else {
                             deletion.repeat(
                                     tx,
-                                    parts.graphs().entry(tx, row.graph()),
+                                    parts.graphs().lastEntry(row.graph()),
                                     row.state() == Placement.State.PURGED);
-                            return row;
-                        });
-            }
+                        }
+                        return row;
+                    });
         }
         List<Placement> renamed =
                 rows.stream()
@@ -191,25 +230,28 @@ public final class RestoredCell {
                                                 .equals(row.name()))
                         .toList();
         // two graphs can have swapped their names
-        renamed.forEach(row -> parts.graphs().rename(row.graph(), spareName(row)));
+        renamed.forEach(row -> giveSpareName(row.graph()));
         renamed.forEach(row -> parts.graphs().rename(row.graph(), row.name()));
     }
 
     /** This can be the last copy. Its name is free in the registry, so it must not answer to it. */
     private void keep(Placement freed) {
-        String name = spareName(freed);
-        if (!parts.graphs().entry(freed.graph()).name().equals(name)) {
-            parts.graphs().rename(freed.graph(), name);
-        }
+        giveSpareName(freed.graph());
         LOG.log(
                 System.Logger.Level.WARNING,
                 "The backup has the missing graph {0} of the tenant {1}, now named {2}. Run ''hedgerow fleet reconcile --apply'', then rename it",
                 freed.name(),
                 freed.tenant(),
-                name);
+                spareName(freed.graph()));
     }
 
-    private static String spareName(Placement row) {
-        return "restored/" + row.graph();
+    private static String spareName(GraphId graph) {
+        return "restored/" + graph;
+    }
+
+    private void giveSpareName(GraphId graph) {
+        if (!parts.graphs().entry(graph).name().equals(spareName(graph))) {
+            parts.graphs().rename(graph, spareName(graph));
+        }
     }
 }

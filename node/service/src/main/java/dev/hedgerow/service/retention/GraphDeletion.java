@@ -246,7 +246,9 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
 
     /** Deletes a graph of a restored cell that the registry has as deleted or purged already. */
     public void repeat(Transaction tx, CatalogEntry graph, boolean isPurged) {
-        deleteNow(tx, graph, ORIGIN.actor());
+        if (deleted.find(tx, graph).isEmpty()) {
+            deleteNow(tx, graph, ORIGIN.actor());
+        }
         if (isPurged) {
             abandon(tx, graph);
             var _ =

@@ -1,0 +1,119 @@
+package dev.hedgerow.server.live;
+
+import static dev.hedgerow.server.live.LiveFleet.query;
+import static dev.hedgerow.server.live.LiveFleet.towns;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.server.node.RestoredDataFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A backup has the key of its cell, but only one store may be that cell. */
+@Timeout(300)
+class RestoredCellTest {
+    @TempDir Path folder;
+    private LiveFleet fleet;
+    private LiveServer control;
+
+    @BeforeEach
+    void start() throws IOException {
+        fleet = new LiveFleet(folder, "east");
+        control = fleet.control();
+    }
+
+    @AfterEach
+    void stop() {
+        fleet.close();
+    }
+
+    /** Restores a backup of now into the directory {@code second}. */
+    private void restore(String cell) throws IOException {
+        fleet.cell(cell).post("/v1/backup", Map.of("folder", folder.resolve("backup").toString()));
+        RestoredDataFolder.restore(folder.resolve("backup"), folder.resolve("second/data"), false);
+    }
+
+    private LiveServer start(String directory, String role) throws IOException {
+        if (role.equals("cell")) {
+            Files.writeString(folder.resolve(directory + "/data/token"), control.token());
+        }
+        return LiveServer.withFlags(folder.resolve(directory), List.of("--restore-as", role));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"east", "control"})
+    void backupOfARunningCellStartsOnlyAsACopyOutsideTheFleet(String cell) throws IOException {
+        fleet.create("shop", cell);
+        fleet.create("gone", cell);
+        restore(cell);
+        control.delete("/v1/graphs/gone");
+
+        assertThatThrownBy(() -> fleet.start("second")).hasMessageContaining("--restore-as");
+        assertThatThrownBy(() -> start("second", "cell")).hasMessageContaining("still answers");
+        try (var copy = start("second", "copy")) {
+            assertThat(query(copy, "shop", "CREATE (:Town {code: 'copy'})").status())
+                    .isEqualTo(200);
+            assertThat(copy.post("/v1/graphs/gone/rename", Map.of("name", "found")).status())
+                    .isEqualTo(200);
+            assertThat(towns(copy, "found")).isEqualTo("gone");
+            assertThat(copy.get("/v1/cells").json().get("cells")).hasSize(1);
+            assertThat(fleet.all()).allMatch(node -> towns(node, "shop").equals("shop"));
+        }
+    }
+
+    @Test
+    void formerStoreOfARestoredCellReturnsOnlyAsACopy() throws IOException {
+        fleet.create("shop", "east");
+        restore("east");
+        query(control, "shop", "CREATE (:Town {code: 'later'})");
+        fleet.stop("east");
+        assertThatThrownBy(() -> start("east", "copy"))
+                .hasMessageContaining("is a cell of its fleet");
+
+        try (var _ = start("second", "cell")) {
+            assertThatThrownBy(() -> fleet.start("east"))
+                    .hasMessageContaining("restored elsewhere");
+            try (var former = start("east", "copy")) {
+                assertThat(towns(former, "shop")).isEqualTo("later shop");
+                assertThat(towns(control, "shop")).isEqualTo("shop");
+            }
+        }
+    }
+
+    @Test
+    void graphsThatWereDeletedInTheBackupFollowTheRegistry() throws IOException {
+        for (String graph : List.of("purged", "back", "moved", "deleted")) {
+            fleet.create(graph, "east");
+            control.ended(control.delete("/v1/graphs/" + graph).text("id"));
+        }
+        restore("east");
+        control.ended(control.delete("/v1/graphs/purged?purge=true").text("id"));
+        List.of("back", "moved")
+                .forEach(
+                        graph -> control.post("/v1/graphs/%s/undelete".formatted(graph), Map.of()));
+        control.ended(
+                control.post("/v1/moves", Map.of("graph", "moved", "to", "control")).text("id"));
+        fleet.stop("east");
+
+        try (var east = start("second", "cell")) {
+            assertThat(east.get("/v1/deleted-graphs").json().findValuesAsString("name"))
+                    .containsExactly("deleted");
+            assertThat(List.of("back", "moved"))
+                    .allMatch(graph -> towns(east, graph).equals(graph));
+            assertThat(
+                            control.ended(control.post("/v1/fleet/reconcile", Map.of()).text("id"))
+                                    .at("/output/findings"))
+                    .isEmpty();
+        }
+    }
+}
