@@ -138,7 +138,8 @@ final class TransactionTest {
                                     // not more than fit on one page, because later requests are
                                     // refused
                                     while (written.get() >= 600 && !closed.get()) {
-                                        Thread.onSpinWait();
+                                        // spinning would occupy all carriers of virtual threads
+                                        testTables.environment.clock().sleep(Duration.ofMillis(1));
                                     }
                                     write(number + "-" + i, written, refused);
                                 }

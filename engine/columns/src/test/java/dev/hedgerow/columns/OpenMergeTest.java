@@ -15,6 +15,7 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
@@ -314,7 +315,7 @@ class OpenMergeTest {
 
     @Test
     void randomBranchesMergeFactByFact() {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = Seeds.next();
         var random = new Random(seed);
         int compared = 0;
         for (int round = 0; round < 60; round++) {
