@@ -83,21 +83,31 @@ final class DiskWatchTest {
                                                 leaders))
                                 .toList();
         machines.forEach(machine -> machine.log.start(machine));
-        Machine first = leaders.take();
-        while (first.append() != ReplicatedLog.Outcome.APPLIED) {
-            first = leaders.take();
-        }
-        first.disk.acquire();
         try {
-            Task<?> _ = Task.call(environment.threads(), "append", first::append);
+            Machine first = leaders.take();
+            // a pause of this process also causes an election, which says nothing about the disk
+            for (int elections = 0; ; elections++) {
+                assertThat(elections).as("elections without a stalled disk").isLessThan(10);
+                while (first.append() != ReplicatedLog.Outcome.APPLIED) {
+                    first = leaders.take();
+                }
+                Machine hanging = first;
+                hanging.disk.acquire();
+                try {
+                    Task<?> _ = Task.call(environment.threads(), "append", hanging::append);
+                    Machine next = leaders.poll(30, TimeUnit.SECONDS);
 
-            Machine next = leaders.poll(30, TimeUnit.SECONDS);
-            assertThat(next).isNotNull().isNotSameAs(first);
-            assertThat(first.log.disk().failure()).isPresent();
-            assertThat(Objects.requireNonNull(next).append())
-                    .isEqualTo(ReplicatedLog.Outcome.APPLIED);
+                    assertThat(next).isNotNull().isNotSameAs(hanging);
+                    first = Objects.requireNonNull(next);
+                    if (hanging.log.disk().failure().isPresent()) {
+                        assertThat(first.append()).isEqualTo(ReplicatedLog.Outcome.APPLIED);
+                        return;
+                    }
+                } finally {
+                    hanging.disk.release();
+                }
+            }
         } finally {
-            first.disk.release();
             machines.forEach(machine -> machine.log.close());
         }
     }
