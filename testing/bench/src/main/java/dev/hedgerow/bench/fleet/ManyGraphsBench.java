@@ -6,6 +6,7 @@ import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.LatencySamples;
 import dev.hedgerow.bench.Report;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class ManyGraphsBench implements Benchmark {
                 operator.operations().watch(operator.fleet().reconcile(false).id(), _ -> {});
         report.line("reconcile %s in %.1f s", compared.state(), (System.nanoTime() - begin) / 1e9);
         long used = fleet.cpuNanos();
-        Thread.sleep(IDLE);
+        Environment.system().clock().sleep(IDLE);
         report.line(
                 "idle: %.3f cores for all nodes",
                 (fleet.cpuNanos() - used) / (double) IDLE.toNanos());
