@@ -85,9 +85,10 @@ final class CellsTest {
                             "true"),
                     new Case(
                             "timestamps above the release",
-                            "moves.Receiver",
-                            "context.transfers().raise(released);",
-                            ""),
+                            new Mutant(
+                                    "moves.Receiver", "context.transfers().raise(released);", ""),
+                            "destinationWithASlowClockCommitsAfterTheLastReadOfTheSource",
+                            "after the last read"),
                     new Case(
                             "timestamps of bulk loads",
                             "store.transfer.PageFormat",
@@ -288,6 +289,7 @@ final class CellsTest {
         final TestCargo cargo = new TestCargo();
         final List<Moves> cells = new ArrayList<>();
         final Store source;
+        final Store destination;
         final MemoryDisk disk;
         final Clock clock;
         boolean isCut;
@@ -305,7 +307,8 @@ final class CellsTest {
                             Duration.ofSeconds(1),
                             () -> Long.MAX_VALUE,
                             steps);
-            for (Store store : List.of(source, Stores.open(disk.attach(), far.environment()))) {
+            destination = Stores.open(disk.attach(), far.environment());
+            for (Store store : List.of(source, destination)) {
                 cells.add(
                         new Moves(
                                 cells.size(),
@@ -403,6 +406,32 @@ final class CellsTest {
             pairs.add(pair);
             pair.move();
             assertThat(pair.cells).noneMatch(each -> each.settle(true));
+        });
+    }
+
+    @Test
+    void destinationWithASlowClockCommitsAfterTheLastReadOfTheSource() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var pair = new Pair(world, Duration.ofSeconds(-8), Failpoints.none());
+            // a commit of another graph, so that a read is newer than every version that moves
+            pair.clock.sleep(Duration.ofSeconds(5));
+            pair.source.transact(tx -> {
+                tx.put(TestCargo.SPACE.key("other"), Tuple.of(1));
+                return ROW;
+            });
+            CommitTimestamp read = pair.source.lastCommitted();
+            var _ = pair.cells.getFirst().start(0, List.of(TestCargo.GRAPH), 1, 1);
+            pair.clock.sleep(Duration.ofSeconds(1));
+            assertThat(pair.cells.getFirst().status(0, TestCargo.GRAPH, 1))
+                    .isEqualTo(new MoveStatus.Completed());
+            pair.destination.transact(tx -> {
+                tx.put(ROW, Tuple.of(2));
+                return ROW;
+            });
+            assertThat(pair.destination.lastCommitted())
+                    .as("after the last read")
+                    .isGreaterThan(read);
         });
     }
 }
