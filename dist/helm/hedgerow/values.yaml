@@ -3,6 +3,7 @@ image: ""
 imagePullSecrets: []
 # 3 or 5. Before you lower it, remove the members with `hedgerow cluster remove`.
 replicas: 3
+# Of the JVM, such as 512m or 4g. Keep the limit of memory at about twice as much.
 heap: 1g
 resources:
   requests: {cpu: "1", memory: 2Gi}

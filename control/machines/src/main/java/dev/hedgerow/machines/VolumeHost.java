@@ -130,4 +130,9 @@ public final class VolumeHost {
     public void markUsed() {
         write("used", id);
     }
+
+    /** Whether a directory is that of such a machine. */
+    public static boolean owns(Path folder) {
+        return Files.isRegularFile(folder.resolve("instance"));
+    }
 }

@@ -130,6 +130,7 @@ public final class Main {
 
     private static void up(NodeConfiguration given, List<String> flags, Environment world) {
         if (!given.cell().isOnVolume()) {
+            VolumeStart.refuseInstance(given.data());
             new Main(given, world).run();
             return;
         }

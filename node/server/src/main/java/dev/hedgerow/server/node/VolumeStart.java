@@ -12,6 +12,10 @@ import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.machines.VolumeHost;
 import dev.hedgerow.store.Store;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +43,7 @@ public final class VolumeStart {
                     "%s has the data of a node, which --on-volume would not use; choose a new directory with --data"
                             .formatted(given.data()));
         }
+        requireFreePort(given.listening());
         CellOptions cell = given.cell();
         var host =
                 new VolumeHost(
@@ -66,6 +71,35 @@ public final class VolumeStart {
             all.addAll(List.of("--cell-token", NodeOption.CELL_TOKEN.fallback()));
         }
         return ConfigurationReader.read(all, System.getenv());
+    }
+
+    /**
+     * A spare listens only after the old instance has stopped, which is too late to find its port
+     * taken.
+     */
+    static void requireFreePort(NodeConfiguration.ListenAddress address) {
+        try (var socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(address.bind(), address.port()));
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INVALID_CONFIGURATION,
+                    "This instance could not listen at %s:%d (%s); choose another --port"
+                            .formatted(address.bind(), address.port(), e.getMessage()));
+        }
+    }
+
+    /**
+     * Without {@code on-volume}, the directory of an instance would become an empty server at its
+     * address.
+     */
+    public static void refuseInstance(Path data) {
+        if (VolumeHost.owns(data)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s is the directory of an instance, whose data is on a volume: add --on-volume"
+                            .formatted(data));
+        }
     }
 
     static void adopt(VolumeHost.Mount mount, InstanceId self, boolean mayJoin) {

@@ -182,6 +182,7 @@ final class ReplacementTest {
                 .hasMessageContaining("no free spare in the zone local");
         String spareId = begin(node("spare", "--on-volume"), "spare");
         old.kill();
+        assertThatThrownBy(node("old")::start).hasMessageContaining("add --on-volume");
         assertThat(run("instance", "list", "--provider"))
                 .contains("hedgerow instance replace " + oldId);
         Operation failed;
