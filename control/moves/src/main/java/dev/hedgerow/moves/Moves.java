@@ -335,7 +335,8 @@ public final class Moves {
             case RETAINED -> hide(row);
             case DROPPING -> {
                 context.extents(row)
-                        .forEach(each -> context.transfers().drop(each, tx -> unchanged(tx, row)));
+                        .forEach(each ->
+                                context.transfers().drop(each).run(tx -> unchanged(tx, row)));
                 context.reached(Step.DROPPED);
                 change(row, State.DROPPED, _ -> {});
             }

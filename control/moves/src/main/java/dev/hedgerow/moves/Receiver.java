@@ -9,14 +9,20 @@ import dev.hedgerow.moves.Custody.State;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -29,9 +35,15 @@ final class Receiver {
     private static final Duration CLEAR_MAX = Duration.ofSeconds(2);
 
     private static final int PART_BYTES = 512 << 10;
+    private static final int UNFINISHED_MAX = 100;
 
     private final MoveContext context;
     private final Store store;
+
+    /** Removals that the next message continues. Without an entry, it begins again. */
+    private final Map<Attempt, Queue<Transfers.Drop>> unfinished = new ConcurrentHashMap<>();
+
+    private record Attempt(String root, long epoch) {}
 
     Receiver(MoveContext context) {
         this.context = context;
@@ -51,23 +63,8 @@ final class Receiver {
             return true;
         }
         context.reached(Moves.Step.CLAIMED);
-        Clock clock = context.environment().clock();
-        Deadline deadline = clock.deadline(CLEAR_MAX);
         try {
-            for (var extent : context.extents(row)) {
-                var steps = new AtomicInteger();
-                context.transfers()
-                        .drop(
-                                extent,
-                                tx -> {
-                                    var _ =
-                                            MoveContext.require(
-                                                    tx, row.root(), row.epoch(), State.CLEARING);
-                                    if (steps.getAndIncrement() > 0 && deadline.passed(clock)) {
-                                        throw HedgerowException.of(Failure.DEADLINE_EXCEEDED);
-                                    }
-                                });
-            }
+            clear(row);
             return store.transact(tx -> {
                 var _ = MoveContext.require(tx, row.root(), row.epoch(), State.CLEARING);
                 row.graphs().stream()
@@ -82,6 +79,42 @@ final class Receiver {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /** Removes an earlier copy; fails with DEADLINE_EXCEEDED if a part of it is left. */
+    private void clear(Custody row) {
+        var attempt = new Attempt(row.root(), row.epoch());
+        Queue<Transfers.Drop> drops =
+                Objects.requireNonNullElseGet(
+                        unfinished.remove(attempt),
+                        () ->
+                                new ArrayDeque<>(
+                                        context.extents(row).stream()
+                                                .map(context.transfers()::drop)
+                                                .toList()));
+        Clock clock = context.environment().clock();
+        Deadline deadline = clock.deadline(CLEAR_MAX);
+        try {
+            for (; !drops.isEmpty(); drops.remove()) {
+                var steps = new AtomicInteger();
+                drops.element()
+                        .run(tx -> {
+                            var _ =
+                                    MoveContext.require(
+                                            tx, row.root(), row.epoch(), State.CLEARING);
+                            if (steps.getAndIncrement() > 0 && deadline.passed(clock)) {
+                                throw HedgerowException.of(Failure.DEADLINE_EXCEEDED);
+                            }
+                        });
+            }
+        } catch (HedgerowException e) {
+            // aborted moves leave their entries behind
+            if (unfinished.size() >= UNFINISHED_MAX) {
+                unfinished.clear();
+            }
+            unfinished.put(attempt, drops);
+            throw e;
         }
     }
 

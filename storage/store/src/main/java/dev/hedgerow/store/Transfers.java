@@ -90,12 +90,19 @@ public interface Transfers {
     /** Opens a hidden extent after an import. */
     void open(Transaction tx, Extent extent, byte[] history);
 
-    /**
-     * Removes all versions of a hidden extent in many transactions, without tombstones.
-     *
-     * @param guard joins each of them, and throws to stop
-     */
-    void drop(Extent extent, Consumer<Transaction> guard);
+    /** Prepares the removal of all versions of a hidden extent, without tombstones. */
+    Drop drop(Extent extent);
+
+    /** A removal in many transactions. Not thread-safe. */
+    interface Drop {
+        /**
+         * Continues after its last transaction. A new scan would step over RocksDB's deletion
+         * markers of all earlier ones.
+         *
+         * @param guard joins each transaction, and throws to stop
+         */
+        void run(Consumer<Transaction> guard);
+    }
 
     /** Removes the last rows about a dropped extent. Its keys are ordinary ones again. */
     void forget(Transaction tx, Extent extent);

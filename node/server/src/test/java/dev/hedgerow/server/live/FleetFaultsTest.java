@@ -4,6 +4,7 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.kernel.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,5 +137,19 @@ class FleetFaultsTest {
 
         assertThat(west.ended(erasure.text("id")).at("/output/remaining").toString())
                 .contains(deleted);
+    }
+
+    @Test
+    void moveCanFailAlthoughTheControlCellOnceHadTheGraph() {
+        fleet.create("shop", "control");
+        west.ended(west.post("/v1/moves", Map.of("graph", "shop", "to", "east")).text("id"));
+        west.ended(west.post("/v1/graphs/shop/hibernate", null).text("id"));
+        DurableFiles.delete(folder.resolve("east/archive/hibernated"));
+
+        var move =
+                west.ended(
+                        west.post("/v1/moves", Map.of("graph", "shop", "to", "west")).text("id"));
+
+        assertThat(move.get("state").asString()).isEqualTo("failed");
     }
 }

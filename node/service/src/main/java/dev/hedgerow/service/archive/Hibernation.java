@@ -201,9 +201,9 @@ public final class Hibernation {
                 .filter(row -> row.restored() == DROPPING)
                 .ifPresent(row -> {
                     try {
-                        transfers.drop(
-                                extent(graph),
-                                tx -> {
+                        transfers
+                                .drop(extent(graph))
+                                .run(tx -> {
                                     if (!isCurrent(tx, graph, row)) {
                                         throw new CancellationException();
                                     }

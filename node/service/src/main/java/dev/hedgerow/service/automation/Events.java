@@ -1,5 +1,6 @@
 package dev.hedgerow.service.automation;
 
+import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -60,7 +61,11 @@ public final class Events {
                         .map(Target::id)
                         .filter(GraphId::matches)
                         .findFirst()
-                        .flatMap(id -> entry(tx, new GraphId(id)));
+                        .map(GraphId::new)
+                        // moves and the erasures of copies run in cells that the graph has left
+                        .filter(id ->
+                                new DeletedGraphs(parts.store(), parts.graphs()).isOwned(tx, id))
+                        .flatMap(id -> entry(tx, id));
         Failure code =
                 operation.status() instanceof Status.Failed failed
                         ? failed.fault().code()

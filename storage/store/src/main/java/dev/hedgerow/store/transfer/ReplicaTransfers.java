@@ -172,18 +172,25 @@ public final class ReplicaTransfers implements Transfers {
     }
 
     @Override
-    public void drop(Extent extent, Consumer<Transaction> guard) {
-        // this replica must have all versions
-        store.snapshot().close();
-        var keys = new TreeSet<Key>();
-        for (KeyRange range : extent.ranges()) {
-            for (Store.Version each : scan.scan(range, CommitTimestamp.MAX)) {
-                if (keys.add(each.key()) && keys.size() == DROPPED_KEYS_MAX) {
-                    erase(keys, guard);
+    public Drop drop(Extent extent) {
+        var left = new ArrayList<>(extent.ranges());
+        return guard -> {
+            // this replica must have all versions
+            store.snapshot().close();
+            var keys = new TreeSet<Key>();
+            for (KeyRange range : List.copyOf(left)) {
+                int later = left.size() - left.indexOf(range);
+                for (Store.Version each : scan.scan(range, CommitTimestamp.MAX)) {
+                    if (keys.add(each.key()) && keys.size() == DROPPED_KEYS_MAX) {
+                        erase(keys, guard);
+                        left.subList(0, left.size() - later).clear();
+                        left.set(0, range.startingAt(each.key()));
+                    }
                 }
             }
-        }
-        erase(keys, guard);
+            erase(keys, guard);
+            left.clear();
+        };
     }
 
     private void erase(Set<Key> keys, Consumer<Transaction> guard) {

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -209,7 +210,7 @@ final class CellsTest {
                     store.transfers().hide(tx, EXTENT);
                     return ROW;
                 });
-                store.transfers().drop(EXTENT, _ -> {});
+                store.transfers().drop(EXTENT).run(_ -> {});
                 assertThatThrownBy(() -> reader.get(ROW)).hasMessageContaining("moved");
                 assertThatThrownBy(() -> reader.slice(TestCargo.SCOPE, 1))
                         .hasMessageContaining("moved");
@@ -432,6 +433,39 @@ final class CellsTest {
             assertThat(pair.destination.lastCommitted())
                     .as("after the last read")
                     .isGreaterThan(read);
+        });
+    }
+
+    @Test
+    void dropThatStopsAfterEachTransactionLeavesNoVersion() {
+        withRow(store -> {
+            store.transact(tx -> {
+                for (int i = 0; i < 2_500; i++) {
+                    tx.put(TestCargo.SPACE.key(TestCargo.GRAPH, i), Tuple.of());
+                    tx.put(TestCargo.SPACE.key("notes", i), Tuple.of());
+                }
+                return ROW;
+            });
+            store.transact(tx -> {
+                store.transfers().hide(tx, EXTENT);
+                return ROW;
+            });
+            Transfers.Drop drop = store.transfers().drop(EXTENT);
+            var calls = new AtomicInteger();
+            for (int stops = 0; stops < 4; stops++) {
+                assertThatThrownBy(() ->
+                                drop.run(_ -> {
+                                    if (calls.incrementAndGet() % 2 == 0) {
+                                        throw HedgerowException.of(Failure.CANCELLED);
+                                    }
+                                }))
+                        .isInstanceOf(HedgerowException.class);
+            }
+            drop.run(_ -> {});
+
+            try (var export = store.transfers().export(List.of(EXTENT))) {
+                assertThat(export.pass(_ -> {})).isZero();
+            }
         });
     }
 }
