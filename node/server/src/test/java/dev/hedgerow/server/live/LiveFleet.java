@@ -85,8 +85,8 @@ final class LiveFleet implements AutoCloseable {
     String create(String graph, String cell) {
         var made = create(graph, Map.of("cell", cell));
         assertThat(made.status()).as(made.body()).isEqualTo(201);
-        assertThat(query(control(), graph, "CREATE (:Town {code: '%s'})".formatted(graph)).status())
-                .isEqualTo(200);
+        var written = query(control(), graph, "CREATE (:Town {code: '%s'})".formatted(graph));
+        assertThat(written.status()).as(written.body()).isEqualTo(200);
         return made.text("id");
     }
 
