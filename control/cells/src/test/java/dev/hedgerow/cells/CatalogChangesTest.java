@@ -313,7 +313,6 @@ class CatalogChangesTest {
     void smallEmptyDiskGetsFewerGraphsThanALargeHalfFullOne() {
         fleet.beat(0, new Cell.Load(0, 90L << 30, 200L << 30, 0));
         fleet.beat(1, new Cell.Load(0, 10L << 30, 10L << 30, 0));
-        
 
         for (int i = 0; i < 20; i++) {
             String name = "g" + i;
