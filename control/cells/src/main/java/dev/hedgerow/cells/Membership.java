@@ -32,6 +32,7 @@ public final class Membership {
     private static final Key SELF = Rows.SPACE.key("self");
     private static final Key PEERS = Rows.SPACE.key("peers");
     private static final Key GENERATION = Rows.SPACE.key("own-generation");
+    private static final Key LEFT = Rows.SPACE.key("left");
     private static final int BATCH = 2_000;
     private static final CellLink.Method<Succession, Long> SUCCEED =
             new CellLink.Method<>("cell.succeed", Succession.class, Long.class);
@@ -134,8 +135,10 @@ public final class Membership {
         return beat.cell();
     }
 
-    private static long nextGeneration(Transaction tx, Succession next) {
-        long raised = Math.max(generation(tx, generationOf(next.cell())), next.generation()) + 1;
+    private long nextGeneration(Transaction tx, Succession next) {
+        long known = Math.max(generation(tx, generationOf(next.cell())), next.generation());
+        // a restored registry would count to the same number again
+        long raised = Math.max(known + 1, store.time().toEpochMilli());
         tx.put(generationOf(next.cell()), Tuple.of(raised));
         // the backup has the id of an instance that can have been replaced since
         tx.delete(Rows.SPACE.key("replaced", next.instance()));
@@ -210,6 +213,7 @@ public final class Membership {
                 .forEach(batch ->
                         store.transact(tx -> {
                             batch.forEach(tx::delete);
+                            tx.put(LEFT, Tuple.of());
                             return batch;
                         }));
     }
@@ -413,5 +417,10 @@ public final class Membership {
     public static boolean hasJoined(Store store) {
         return store.transact(tx ->
                 tx.get(SELF).filter(row -> row.tuple().number(0) != Cell.CONTROL).isPresent());
+    }
+
+    /** Whether a store has ever begun to {@link #leave}. */
+    public static boolean hasLeft(Store store) {
+        return store.transact(tx -> tx.get(LEFT).isPresent());
     }
 }

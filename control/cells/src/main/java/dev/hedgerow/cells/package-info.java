@@ -11,7 +11,7 @@
  * ("report", cell)                  its last heartbeat, as JSON
  * ("invitation", cell)              (hash of the join secret, expiry, instance that used it)
  * ("replaced", instance)            its heartbeats are refused
- * ("generation", cell)              the number of its restores; older stores are refused
+ * ("generation", cell)              grows with each restore; older stores are refused
  * ("tier", name)                    JSON
  * ("topology")                      counter: changes of cells, members and tiers
  * ("placement", graph)              see PlacementRows; a tombstone after a purge
@@ -32,6 +32,7 @@
  * ("self")                          (number, key, receipt of the join token)
  * ("peers")                         the last topology, for a start without the control cell
  * ("own-generation")                of this store
+ * ("left")                          the store is a copy outside its former fleet
  * ("outcome", graph)                (claim, whether it committed)
  * </pre>
  *

@@ -323,4 +323,21 @@ class CatalogChangesTest {
 
         assertThat(fleet.slots()).containsExactly(18L, 2L);
     }
+
+    @Test
+    void runningStoreLearnsThatItsCellWasRestoredElsewhere() {
+        Membership former = fleet.nodes.get(1).membership();
+        fleet.wire =
+                method -> {
+                    if (method.equals(Directory.PING.name())) {
+                        throw HedgerowException.of(Failure.UNAVAILABLE);
+                    }
+                };
+        new Membership(fleet.stores.get(1), fleet, Environment.system())
+                .succeed(fleet.ids.instance());
+
+        refused(Failure.UNAUTHENTICATED, () -> fleet.beat(1, TestCells.EMPTY));
+
+        assertThat(former.link().removal()).isPresent();
+    }
 }

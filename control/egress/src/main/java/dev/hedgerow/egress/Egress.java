@@ -34,16 +34,24 @@ public record Egress(
             AllowedLocations allowed,
             Optional<Duration> hibernateAfter,
             Optional<Duration> backupInterval,
-            Duration kept) {
+            Duration kept,
+            boolean isReadOnly) {
+        /** For a restored copy, whose original still needs these archives. */
+        public Archive readOnly() {
+            return new Archive(address, allowed, hibernateAfter, backupInterval, kept, true);
+        }
+
         /** A directory below the address; fails with WRONG_STATE if there is none. */
         public Location open(String directory) {
-            return allowed.open(
-                    address.orElseThrow(() ->
-                            HedgerowException.of(
-                                    Failure.WRONG_STATE,
-                                    "This node has no place for hibernated graphs and backups. Its operator can name one with the setting archive-location"))
-                            + "/"
-                            + AllowedLocations.relative(directory));
+            Location location =
+                    allowed.open(
+                            address.orElseThrow(() ->
+                                    HedgerowException.of(
+                                            Failure.WRONG_STATE,
+                                            "This node has no place for hibernated graphs and backups. Its operator can name one with the setting archive-location"))
+                                    + "/"
+                                    + AllowedLocations.relative(directory));
+            return isReadOnly ? new ReadOnlyLocation(location) : location;
         }
     }
 }

@@ -44,9 +44,14 @@ public final class DeletedGraphs {
 
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())));
-        tx.put(GraphKeys.deleted(entry.tenant(), id), Tuple.of(store.time().toEpochMilli()));
+        date(tx, entry, store.time());
         // every write reads the row of its branch, so no write can follow the deletion
         move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
+    }
+
+    /** Sets the time from which a deleted graph expires. */
+    public void date(Transaction tx, CatalogEntry deleted, Instant time) {
+        tx.put(GraphKeys.deleted(deleted.tenant(), deleted.id()), Tuple.of(time.toEpochMilli()));
     }
 
     private void move(Transaction tx, KeyRange branches, Function<String, Key> to) {

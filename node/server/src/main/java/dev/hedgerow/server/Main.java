@@ -299,12 +299,14 @@ public final class Main {
     /** Ends the process at once: to close the node would need the disk that has failed. */
     private static void end(HedgerowException failure) {
         String message =
-                "%s. This node exits; the rest of its cluster continues%s"
-                        .formatted(
-                                failure.getMessage(),
-                                PERMANENT.contains(failure.failure())
-                                        ? ""
-                                        : ". Start it again; if its disk is full, it continues when space is available");
+                failure.failure() == Failure.UNAUTHENTICATED
+                        ? failure.getMessage() + ". This node exits"
+                        : "%s. This node exits; the rest of its cluster continues%s"
+                                .formatted(
+                                        failure.getMessage(),
+                                        PERMANENT.contains(failure.failure())
+                                                ? ""
+                                                : ". Start it again; if its disk is full, it continues when space is available");
         LOG.log(Level.ERROR, message, failure);
         System.err.println("hedgerow: " + message);
         Runtime.getRuntime().halt(failure.failure().kind().exitCode());

@@ -152,7 +152,11 @@ public final class Tunnels {
                 lastReply = new byte[0];
                 silence = clock.deadline(SILENCE_MAX);
                 apply(request);
-                lastReply = reply(request.operation() != TunnelRequest.Operation.PART);
+                // nobody reads the replies to these, and a failed logon writes at once
+                lastReply =
+                        reply(
+                                request.operation() != TunnelRequest.Operation.PART
+                                        && request.operation() != TunnelRequest.Operation.OPEN);
                 return lastReply;
             } finally {
                 lock.unlock();

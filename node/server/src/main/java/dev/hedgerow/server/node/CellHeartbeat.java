@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -85,6 +86,11 @@ final class CellHeartbeat implements AutoCloseable {
                         }
                     });
         }
+    }
+
+    /** A fenced store must not go on with its backups, sources and moves. */
+    void whenRemoved(Consumer<HedgerowException> end) {
+        repeat("cell-removal", () -> parts.cells().link().removal().ifPresent(end));
     }
 
     void measure(MeterRegistry meters) {

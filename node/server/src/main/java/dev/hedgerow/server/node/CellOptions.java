@@ -43,8 +43,12 @@ public record CellOptions(
             reader.reject(NodeOption.RESTORE_AS, "expected cell or copy", "");
         }
         if (role.equals(Optional.of(Role.COPY))) {
-            // a copy has the name 'control', and would write to the backups of that cell
-            Stream.of(NodeOption.BACKUP_INTERVAL, NodeOption.ON_VOLUME, NodeOption.CELL_TOKEN)
+            // a copy is in no fleet, and writes no archives
+            Stream.of(
+                            NodeOption.BACKUP_INTERVAL,
+                            NodeOption.HIBERNATE_AFTER,
+                            NodeOption.ON_VOLUME,
+                            NodeOption.CELL_TOKEN)
                     .filter(reader::isSet)
                     .forEach(option ->
                             reader.reject(option, "is not for --restore-as copy", "leave it out"));

@@ -7,6 +7,7 @@ import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Placements;
+import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
@@ -40,6 +41,12 @@ record CellStart(
             if (options.isOnVolume()) {
                 VolumeStart.requireCell(store, identity.volume());
             }
+            if (options.role().equals(Optional.of(Role.CELL)) && Membership.hasLeft(store)) {
+                throw HedgerowException.of(
+                        Failure.WRONG_STATE,
+                        "%s has run as a copy, and cannot return to its fleet: restore the backup again"
+                                .formatted(configuration.data()));
+            }
             Cells found = open();
             boolean isInFleet = found.link().refresh().isDistributed();
             if (options.role().equals(Optional.of(Role.COPY)) && (isInFleet || isRestored)) {
@@ -54,7 +61,8 @@ record CellStart(
                         throw HedgerowException.of(
                                 Failure.WRONG_STATE,
                                 removal.getMessage()
-                                        + ". To read its graphs, start it with --restore-as copy");
+                                        + ". To read its graphs: hedgerow up --restore-as copy --data "
+                                        + configuration.data());
                     });
             return found;
         } catch (HedgerowException e) {
@@ -89,6 +97,12 @@ record CellStart(
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "%s is a cell of its fleet, and no restored copy: start it without --restore-as"
+                            .formatted(configuration.data()));
+        }
+        if (!isRestored && ClusterSetup.isMember(configuration.data())) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s is a member of a cluster: make the copy with 'hedgerow cluster recover'"
                             .formatted(configuration.data()));
         }
         Membership.leave(store);

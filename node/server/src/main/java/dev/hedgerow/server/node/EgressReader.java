@@ -146,7 +146,8 @@ record EgressReader(ConfigurationReader reader, Path data) {
                 allowed,
                 period(NodeOption.HIBERNATE_AFTER),
                 period(NodeOption.BACKUP_INTERVAL),
-                period(NodeOption.BACKUP_RETENTION).orElse(Duration.ZERO));
+                period(NodeOption.BACKUP_RETENTION).orElse(Duration.ZERO),
+                false);
     }
 
     private Optional<Duration> period(NodeOption option) {

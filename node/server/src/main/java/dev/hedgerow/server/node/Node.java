@@ -169,14 +169,15 @@ public final class Node implements AutoCloseable {
         useCases.automation().startSensor();
     }
 
-    private static Egress egress(NodeConfiguration configuration) {
+    private Egress egress(NodeConfiguration configuration) {
+        Egress.Archive archive = configuration.egress().archive();
         return new Egress(
                 new Secrets(ClusterSetup.secretOf(configuration.data())),
                 configuration.egress().webhookHosts(),
                 configuration.egress().sourceLocations(),
                 configuration.egress().exportLocations(),
                 configuration.egress().databases(),
-                configuration.egress().archive());
+                Membership.hasLeft(store) ? archive.readOnly() : archive);
     }
 
     private Graphs graphs(NodeConfiguration configuration, Environment environment) {
@@ -326,9 +327,10 @@ public final class Node implements AutoCloseable {
         return store.writeFailure().or(cells.link()::removal);
     }
 
-    /** Calls this when the node cannot go on as a member of its cluster. The process must end. */
+    /** Calls this when the node cannot go on in its cluster or its fleet. The process must end. */
     public void whenFailed(Consumer<HedgerowException> end) {
         cluster.ifPresent(member -> member.whenFailed(end));
+        cellHeartbeat.whenRemoved(end);
     }
 
     /** Issues a certificate of the cluster for the ports of this node. */

@@ -116,4 +116,26 @@ class RestoredCellTest {
                     .isEmpty();
         }
     }
+
+    @Test
+    void copyOnlyReadsTheArchiveOfItsCell() throws IOException {
+        fleet.create("shop", "east");
+        control.ended(control.post("/v1/graphs/shop/hibernate", null).text("id"));
+        restore("east");
+        start("second", "copy").close();
+        assertThatThrownBy(() ->
+                        LiveServer.withFlags(
+                                folder.resolve("second"), List.of("--restore-as", "cell")))
+                .hasMessageContaining("restore the backup again");
+
+        try (var copy =
+                LiveServer.withFlags(
+                        folder.resolve("second"),
+                        List.of("--archive-location", folder.resolve("east/archive").toString()))) {
+            assertThat(towns(copy, "shop")).isEqualTo("shop");
+            assertThat(copy.ended(copy.delete("/v1/graphs/shop?purge=true").text("id")).toString())
+                    .contains("only reads");
+        }
+        assertThat(towns(control, "shop")).isEqualTo("shop");
+    }
 }

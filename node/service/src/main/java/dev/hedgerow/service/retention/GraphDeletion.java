@@ -248,6 +248,9 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     public void repeat(Transaction tx, CatalogEntry graph, boolean isPurged) {
         if (deleted.find(tx, graph).isEmpty()) {
             deleteNow(tx, graph, ORIGIN.actor());
+        } else {
+            // it can have been undeleted and deleted again
+            deleted.date(tx, graph, parts.store().time());
         }
         if (isPurged) {
             abandon(tx, graph);

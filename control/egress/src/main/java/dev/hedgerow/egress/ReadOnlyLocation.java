@@ -1,0 +1,42 @@
+package dev.hedgerow.egress;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.File;
+import java.io.InputStream;
+import java.util.List;
+
+/** A location whose files belong to another store. */
+record ReadOnlyLocation(Location shared) implements Location {
+    @Override
+    public List<File> list() {
+        return shared.list();
+    }
+
+    @Override
+    public InputStream read(String name) {
+        return shared.read(name);
+    }
+
+    @Override
+    public void write(String name, byte[] content) {
+        throw refusal();
+    }
+
+    @Override
+    public void delete(String name) {
+        throw refusal();
+    }
+
+    private HedgerowException refusal() {
+        return HedgerowException.of(
+                Failure.WRONG_STATE,
+                "This server is a restored copy, and only reads %s. Take its graphs elsewhere with 'hedgerow graph dump'"
+                        .formatted(shared));
+    }
+
+    @Override
+    public String toString() {
+        return shared.toString();
+    }
+}
