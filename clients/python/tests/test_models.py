@@ -20,6 +20,7 @@ SCHEMAS = yaml.safe_load(DOCUMENT)["components"]["schemas"]
 
 # Models that are built from schemas of other names.
 SOURCES = {
+    "ClusterMember": ["Member"],
     "Commit": ["Commit", "WriteResult"],
     "Failure": ["OperationError"],
     "GraphInfo": ["Graph"],
