@@ -41,17 +41,20 @@ def model() -> Any:
 MODEL = model()
 
 
+def create_edges(graph: hedgerow.Graph) -> None:
+    graph.query(
+        "UNWIND $edges AS e MATCH (a:N {k: e[0]}), (b:N {k: e[1]}) CREATE (a)-[:E {w: e[2]}]->(b)",
+        {"edges": [list(each) for each in MODEL.edges(data="w")]},
+    )
+
+
 @pytest.fixture(scope="module", params=["typed", "open"])
 def graph(db: hedgerow.Client, request: pytest.FixtureRequest) -> hedgerow.Graph:
     """The model is at the tag v1, beside rows that the options leave out."""
     made = db.create_graph(f"algo-{request.param}", SCHEMA if request.param == "typed" else None)
-    # MERGE derives the ids of an open graph from the values, so ties break alike in every run
     made.query("UNWIND range(190, 0, -1) AS k MERGE (:N {k: k})")
     made.query("MATCH (n:N) WHERE n.k > 184 DELETE n")
-    made.query(
-        "UNWIND $edges AS e MATCH (a:N {k: e[0]}), (b:N {k: e[1]}) CREATE (a)-[:E {w: e[2]}]->(b)",
-        {"edges": [list(each) for each in MODEL.edges(data="w")]},
-    )
+    create_edges(made)
     made.query(
         "MATCH (a:N {k: 0}), (b:N {k: 184}) CREATE (:Keyless),"
         " (b)<-[:Other]-(a)-[:E {w: -1.0}]->(:Pair {day: date('2020-01-02'), name: 'a, ]'})"
@@ -88,13 +91,55 @@ def test_components(graph: hedgerow.Graph) -> None:
     assert groups(call(graph, "components", "component")) == expected
 
 
+@pytest.fixture(scope="module")
+def scratch(db: hedgerow.Client) -> hedgerow.Graph:
+    schema = "node N { position: String @key  k: I64 }  edge E: N -> N @multi { w: F64 }"
+    return db.create_graph("algo-ordered", schema)
+
+
+def louvain_in_order(
+    scratch: hedgerow.Graph, order: list[int], resolution: int
+) -> set[frozenset[int]]:
+    """The communities of the model, when its element ids sort as given."""
+    scratch.query("MATCH (n) DETACH DELETE n")
+    scratch.query(
+        "UNWIND $nodes AS n CREATE (:N {position: n[0], k: n[1]})",
+        {"nodes": [[f"{position:03}", k] for position, k in enumerate(order)]},
+    )
+    create_edges(scratch)
+    rows = scratch.query(
+        "CALL hedgerow.algo.louvain($o) YIELD node, community RETURN node.k, community",
+        {"o": {"weight": "w", "resolution": resolution}},
+    )
+    return groups({row[0]: row[1] for row in rows})
+
+
 @pytest.mark.parametrize("resolution", [1, 3])
-def test_louvain_reaches_the_modularity_of_networkx(graph: hedgerow.Graph, resolution: int) -> None:
+def test_louvain_reaches_the_modularity_of_networkx(
+    scratch: hedgerow.Graph, resolution: int
+) -> None:
+    """Compares medians: the order of nodes moves one result by up to 0.03, in NetworkX too."""
     both = undirected()
-    ours = groups(call(graph, "louvain", "community", weight="w", resolution=resolution))
-    theirs = nx.community.louvain_communities(both, "w", resolution, seed=1)
-    found, expected = (nx.community.modularity(both, x, "w", resolution) for x in (ours, theirs))
-    assert found > expected - 0.01
+    seeds = range(21)
+    orders = (random.Random(seed).sample(sorted(MODEL), len(MODEL)) for seed in seeds)
+    ours = [louvain_in_order(scratch, order, resolution) for order in orders]
+    theirs = [nx.community.louvain_communities(both, "w", resolution, seed=seed) for seed in seeds]
+    found, expected = (
+        np.median([nx.community.modularity(both, each, "w", resolution) for each in partitions])
+        for partitions in (ours, theirs)
+    )
+    assert found > expected - 0.005
+
+
+@pytest.mark.parametrize("resolution", [1, 3])
+def test_louvain_depends_only_on_the_order_of_element_ids(
+    graph: hedgerow.Graph, scratch: hedgerow.Graph, resolution: int
+) -> None:
+    """Each open graph has other ids. The weights are quarters, so their sums are exact."""
+    rows = graph.query("MATCH (n:N) RETURN n.k ORDER BY elementId(n)", at="v1")
+    order = [row[0] for row in rows]
+    found = groups(call(graph, "louvain", "community", weight="w", resolution=resolution))
+    assert found == louvain_in_order(scratch, order, resolution), order
 
 
 def test_label_propagation_follows_its_definition(graph: hedgerow.Graph) -> None:
