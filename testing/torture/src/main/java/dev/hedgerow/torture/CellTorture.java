@@ -110,7 +110,7 @@ record CellTorture(
             for (Deadline end = environment.clock().deadline(time);
                     !end.passed(environment.clock()); ) {
                 String graph = GRAPHS.get(random.nextInt(GRAPHS.size()));
-                String event = round(nodes, endpoints, graph, random);
+                String event = round(nodes, endpoints, clients, graph, random);
                 progress.accept(graph + ": " + event);
                 events.merge(event, 1, Integer::sum);
                 clients.readEverywhere(node -> workloads.getFirst().read(node, random));
@@ -119,8 +119,9 @@ record CellTorture(
             clients.stop();
         }
         workloads.forEach(workload -> clients.readEverywhere(workload::readAll));
-        InvariantViolation.unless(
-                events.containsKey("move-graph succeeded"), "no graph has moved: %s", events);
+        for (String kind : List.of("move-graph", "hibernate-graph")) {
+InvariantViolation.unless(events.containsKey(kind + " succeeded"), "no %s has succeeded: %s", kind, events);
+}
         return workloads.stream()
                         .map(workload -> check(workload) + "\n")
                         .collect(Collectors.joining())
@@ -128,16 +129,20 @@ record CellTorture(
     }
 
     private String round(
-            List<PackagedNode> nodes, Endpoints endpoints, String graph, RandomGenerator random) {
+            List<PackagedNode> nodes, Endpoints endpoints, Clients clients, String graph, RandomGenerator random) {
         HedgerowClient control = nodes.getFirst().client(PATIENCE);
         Clock clock = environment.clock();
-        clock.sleep(Duration.ofMillis(500));
+        boolean hibernates = random.nextInt(5) == 0;
+if (hibernates) {
+// a write makes the attempt fail, so the writers return before, during or after it
+clients.suspendWrites(Duration.ofMillis(random.nextInt(500, 2_000)));
+}
+clock.sleep(Duration.ofMillis(500));
         try {
             int to =
                     (CELLS.indexOf(control.fleet().placement(graph).cell()) + 1 + random.nextInt(2))
                             % CELLS.size();
-            Operation started =
-                    random.nextInt(5) == 0
+            Operation started = hibernates
                             ? control.graphs().hibernate(graph)
                             : control.graphs().move(graph, CELLS.get(to));
             clock.sleep(Duration.ofMillis(random.nextInt(300)));

@@ -27,10 +27,12 @@ final class Clients {
     private final Endpoints endpoints;
     private final List<Task<?>> running = new ArrayList<>();
     private volatile boolean stopped;
+ private volatile Deadline idle;
 
     Clients(Environment environment, Endpoints endpoints) {
         this.environment = environment;
         this.endpoints = endpoints;
+ idle = environment.clock().deadline(Duration.ZERO);
     }
 
     void start(Workload workload, int writers, int readers) {
@@ -45,9 +47,7 @@ final class Clients {
                             () -> {
                                 while (!stopped) {
                                     Endpoint endpoint = endpoints.get(node);
-                                    if (writes) {
-                                        workload.write(endpoint, random);
-                                    } else {
+                                    if (writes && idle.passed(environment.clock())) { workload.write(endpoint, random); } else {
                                         var _ = workload.read(endpoint, random);
                                     }
                                     environment
@@ -58,7 +58,10 @@ final class Clients {
         }
     }
 
-    /** Ends all threads. */
+    /** Makes the writers only read for this time. Returns at once. */
+void suspendWrites(Duration time) { idle = environment.clock().deadline(time); }
+
+/** Ends all threads. */
     void stop() {
         stopped = true;
         running.forEach(Task::await);
