@@ -138,4 +138,23 @@ class RestoredCellTest {
         }
         assertThat(towns(control, "shop")).isEqualTo("shop");
     }
+
+@Test
+void erasureNamesTheBackupThatTheStoreCameFrom() throws IOException {
+fleet.create("shop", "east");
+restore("east");
+fleet.stop("east");
+
+try (var east = start("second", "cell")) {
+fleet.create("later", "east");
+
+assertThat(remainingAfterErasure(east, "shop")).contains("restored from");
+assertThat(remainingAfterErasure(east, "later")).doesNotContain("restored from");
+}
+}
+
+private static String remainingAfterErasure(LiveServer node, String graph) {
+var erasure = node.post("/v1/graphs/%s/erase".formatted(graph), Map.of("type", "Town", "key", List.of(graph)));
+return node.ended(erasure.text("id")).requiredAt("/output/remaining").toString();
+}
 }

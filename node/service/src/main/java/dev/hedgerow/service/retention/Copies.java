@@ -1,5 +1,6 @@
 package dev.hedgerow.service.retention;
 
+import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -139,17 +140,17 @@ public final class Copies {
                                         row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    public static Stream<String> backupsSince(Reader now, CommitTimestamp created) {
-        KeyRange since =
-                KeyRange.below(SERVICE, Tuple.of(BACKUP)).startingAt(SERVICE.key(BACKUP, created));
-        return StreamSupport.stream(now.stream(since).spliterator(), false)
-                .map(entry -> entry.key().tuple())
-                .map(key ->
-                        "%s, of %s"
-                                .formatted(
-                                        key.string(2),
-                                        key.stamp(1).instant().truncatedTo(ChronoUnit.SECONDS)));
-    }
+/** A backup is recorded after its checkpoint, so a restored store lacks the record of its own. */
+public static Stream<String> backupsSince(Reader now, CommitTimestamp created) {
+KeyRange since = KeyRange.below(SERVICE, Tuple.of(BACKUP)).startingAt(SERVICE.key(BACKUP, created));
+return Stream.concat(
+LostCommits.restoredSince(now, created).map(upTo -> backup("the one that this store was restored from", upTo)),
+StreamSupport.stream(now.stream(since).spliterator(), false).map(entry -> entry.key().tuple()).map(key -> backup(key.string(2), key.stamp(1))));
+}
+
+private static String backup(String place, CommitTimestamp upTo) {
+return "%s, of %s".formatted(place, upTo.instant().truncatedTo(ChronoUnit.SECONDS));
+}
 
     List<Copy> of(CatalogEntry graph) {
         var copies = new ArrayList<Copy>();
