@@ -283,8 +283,7 @@ class CommandsTest {
                 .contains("admin, to administer all graphs");
     }
 
-    @Test
-    void doctorDoesNotWarnAboutTheScopeOfAToken() {
+    private void answerAsToAScopedToken() {
         node.answers("/v1/ranges", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
         node.answers("/v1/version", "{\"version\": \"development\"}");
         node.answers("/readyz", "{\"status\": \"ready\", \"checks\": []}");
@@ -294,6 +293,33 @@ class CommandsTest {
         node.answers("/v1/graphs", "{\"graphs\": []}");
         node.answers("/v1/operations", NO_OPERATIONS);
         node.answers("/v1/volumes", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
+    }
+
+    @Test
+    void doctorForgetsAFailureThatALaterRunHasRepaired() {
+        answerAsToAScopedToken();
+        String operation =
+                """
+                {"id": "op_0%d%024d", "kind": "warm", "state": "%s", "request": {"graph": "%s"}, "lane": "normal",
+                 "actor": "ada", "tenant": "default", "createdAt": "2026-01-01T00:00:00Z"}\
+                """;
+        int otherCell = 1;
+        List<String> newestFirst =
+                List.of(
+                        operation.formatted(4, 0, "failed", "a"),
+                        operation.formatted(3, 0, "succeeded", "a"),
+                        operation.formatted(2, 0, "failed", "a"),
+                        operation.formatted(1, 0, "failed", "b"),
+                        operation.formatted(0, otherCell, "failed", "a"));
+        node.answers("/v1/operations", "{\"operations\": %s}".formatted(newestFirst));
+
+        assertThat(run("doctor")).isZero();
+        assertThat(out()).contains("op_04", "op_01", "op_00").doesNotContain("op_02");
+    }
+
+    @Test
+    void doctorDoesNotWarnAboutTheScopeOfAToken() {
+        answerAsToAScopedToken();
 
         assertThat(run("doctor")).isZero();
         assertThat(out()).contains("this token sees only some graphs").doesNotContain("warning");

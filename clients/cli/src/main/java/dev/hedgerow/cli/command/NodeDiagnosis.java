@@ -15,10 +15,12 @@ import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.OperationId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The checks of {@code doctor}. If the node does not answer, the other checks are skipped. */
@@ -268,9 +270,13 @@ final class NodeDiagnosis {
                         // the caller of a request has got its failure
                         .filter(o -> !o.attached())
                         .filter(o -> o.state().equals("failed") || o.state().equals("expired"))
+                        .filter(o ->
+                                recent.stream()
+                                        .takeWhile(later -> !later.equals(o))
+                                        .noneMatch(later -> repairs(later, o)))
                         .toList();
         if (failed.isEmpty()) {
-            String found = "none of the newest %d failed".formatted(recent.size());
+            String found = "none of the newest %d needs attention".formatted(recent.size());
             good("operations", recent.isEmpty() ? "there are none" : found);
         }
         for (Operation operation : failed) {
@@ -282,6 +288,16 @@ final class NodeDiagnosis {
                             .orElse(operation.state()),
                     "hedgerow operation show " + operation.id());
         }
+    }
+
+    /** The backups of two cells differ only in the cell that runs them. */
+    private static boolean repairs(Operation later, Operation failed) {
+        return later.succeeded()
+                && later.kind().equals(failed.kind())
+                && later.tenant().equals(failed.tenant())
+                && later.targets().equals(failed.targets())
+                && Objects.equals(later.request(), failed.request())
+                && new OperationId(later.id()).cell() == new OperationId(failed.id()).cell();
     }
 
     private void volumes(HedgerowClient node) {
