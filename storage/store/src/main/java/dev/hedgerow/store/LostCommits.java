@@ -1,11 +1,11 @@
 package dev.hedgerow.store;
 
-import java.util.stream.StreamSupport;
-import java.util.stream.Stream;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The timestamps that restores have dropped: those between a backup and the first commit after its
@@ -29,13 +29,17 @@ public final class LostCommits {
         }
     }
 
-    /** The timestamps of the backups from this one on that the store was restored from, ascending. */
-public static Stream<CommitTimestamp> restoredSince(Reader reader, CommitTimestamp first) {
-KeyRange since = KeyRange.below(HISTORY, Tuple.of(LOST)).startingAt(HISTORY.key(LOST, first));
-return StreamSupport.stream(reader.stream(since).spliterator(), false).map(restore -> restore.key().tuple().stamp(1));
-}
+    /**
+     * The timestamps of the backups from this one on that the store was restored from, ascending.
+     */
+    public static Stream<CommitTimestamp> restoredSince(Reader reader, CommitTimestamp first) {
+        KeyRange since =
+                KeyRange.below(HISTORY, Tuple.of(LOST)).startingAt(HISTORY.key(LOST, first));
+        return StreamSupport.stream(reader.stream(since).spliterator(), false)
+                .map(restore -> restore.key().tuple().stamp(1));
+    }
 
-/** The timestamp of the backup whose restore has dropped the commit, if one has. */
+    /** The timestamp of the backup whose restore has dropped the commit, if one has. */
     public static Optional<CommitTimestamp> restoredTo(Reader reader, CommitTimestamp commit) {
         KeyRange earlier =
                 KeyRange.below(HISTORY, Tuple.of(LOST)).before(HISTORY.key(LOST, commit));

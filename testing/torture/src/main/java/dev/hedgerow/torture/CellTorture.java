@@ -120,8 +120,12 @@ record CellTorture(
         }
         workloads.forEach(workload -> clients.readEverywhere(workload::readAll));
         for (String kind : List.of("move-graph", "hibernate-graph")) {
-InvariantViolation.unless(events.containsKey(kind + " succeeded"), "no %s has succeeded: %s", kind, events);
-}
+            InvariantViolation.unless(
+                    events.containsKey(kind + " succeeded"),
+                    "no %s has succeeded: %s",
+                    kind,
+                    events);
+        }
         return workloads.stream()
                         .map(workload -> check(workload) + "\n")
                         .collect(Collectors.joining())
@@ -129,20 +133,25 @@ InvariantViolation.unless(events.containsKey(kind + " succeeded"), "no %s has su
     }
 
     private String round(
-            List<PackagedNode> nodes, Endpoints endpoints, Clients clients, String graph, RandomGenerator random) {
+            List<PackagedNode> nodes,
+            Endpoints endpoints,
+            Clients clients,
+            String graph,
+            RandomGenerator random) {
         HedgerowClient control = nodes.getFirst().client(PATIENCE);
         Clock clock = environment.clock();
         boolean hibernates = random.nextInt(5) == 0;
-if (hibernates) {
-// a write makes the attempt fail, so the writers return before, during or after it
-clients.suspendWrites(Duration.ofMillis(random.nextInt(500, 2_000)));
-}
-clock.sleep(Duration.ofMillis(500));
+        if (hibernates) {
+            // a write makes the attempt fail, so the writers return before, during or after it
+            clients.suspendWrites(Duration.ofMillis(random.nextInt(500, 2_000)));
+        }
+        clock.sleep(Duration.ofMillis(500));
         try {
             int to =
                     (CELLS.indexOf(control.fleet().placement(graph).cell()) + 1 + random.nextInt(2))
                             % CELLS.size();
-            Operation started = hibernates
+            Operation started =
+                    hibernates
                             ? control.graphs().hibernate(graph)
                             : control.graphs().move(graph, CELLS.get(to));
             clock.sleep(Duration.ofMillis(random.nextInt(300)));

@@ -27,12 +27,12 @@ final class Clients {
     private final Endpoints endpoints;
     private final List<Task<?>> running = new ArrayList<>();
     private volatile boolean stopped;
- private volatile Deadline idle;
+    private volatile Deadline idle;
 
     Clients(Environment environment, Endpoints endpoints) {
         this.environment = environment;
         this.endpoints = endpoints;
- idle = environment.clock().deadline(Duration.ZERO);
+        idle = environment.clock().deadline(Duration.ZERO);
     }
 
     void start(Workload workload, int writers, int readers) {
@@ -47,7 +47,9 @@ final class Clients {
                             () -> {
                                 while (!stopped) {
                                     Endpoint endpoint = endpoints.get(node);
-                                    if (writes && idle.passed(environment.clock())) { workload.write(endpoint, random); } else {
+                                    if (writes && idle.passed(environment.clock())) {
+                                        workload.write(endpoint, random);
+                                    } else {
                                         var _ = workload.read(endpoint, random);
                                     }
                                     environment
@@ -59,9 +61,11 @@ final class Clients {
     }
 
     /** Makes the writers only read for this time. Returns at once. */
-void suspendWrites(Duration time) { idle = environment.clock().deadline(time); }
+    void suspendWrites(Duration time) {
+        idle = environment.clock().deadline(time);
+    }
 
-/** Ends all threads. */
+    /** Ends all threads. */
     void stop() {
         stopped = true;
         running.forEach(Task::await);

@@ -9,6 +9,7 @@ import dev.hedgerow.server.node.RestoredDataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -139,22 +140,45 @@ class RestoredCellTest {
         assertThat(towns(control, "shop")).isEqualTo("shop");
     }
 
-@Test
-void erasureNamesTheBackupThatTheStoreCameFrom() throws IOException {
-fleet.create("shop", "east");
-restore("east");
-fleet.stop("east");
+    @Test
+    void erasureNamesTheBackupThatTheStoreCameFrom() throws IOException {
+        fleet.create("shop", "east");
+        restore("east");
+        fleet.stop("east");
 
-try (var east = start("second", "cell")) {
-fleet.create("later", "east");
+        try (var east = start("second", "cell")) {
+            fleet.create("later", "east");
 
-assertThat(remainingAfterErasure(east, "shop")).contains("restored from");
-assertThat(remainingAfterErasure(east, "later")).doesNotContain("restored from");
-}
-}
+            assertThat(remainingAfterErasure(east, "shop")).contains("restored from");
+            assertThat(remainingAfterErasure(east, "later")).doesNotContain("restored from");
+        }
+    }
 
-private static String remainingAfterErasure(LiveServer node, String graph) {
-var erasure = node.post("/v1/graphs/%s/erase".formatted(graph), Map.of("type", "Town", "key", List.of(graph)));
-return node.ended(erasure.text("id")).requiredAt("/output/remaining").toString();
-}
+    private static String remainingAfterErasure(LiveServer node, String graph) {
+        var erasure =
+                node.post(
+                        "/v1/graphs/%s/erase".formatted(graph),
+                        Map.of("type", "Town", "key", List.of(graph)));
+        return node.ended(erasure.text("id")).requiredAt("/output/remaining").toString();
+    }
+
+    @Test
+    void graphThatWasDeletedAgainDoesNotExpireByItsFirstDeletion() throws IOException {
+        fleet.create("shop", "east");
+        control.ended(control.delete("/v1/graphs/shop").text("id"));
+        restore("east");
+        assertThat(control.post("/v1/graphs/shop/undelete", Map.of()).status()).isEqualTo(200);
+        control.ended(control.delete("/v1/graphs/shop").text("id"));
+        Instant promised = expiry(control);
+        fleet.stop("east");
+
+        try (var east = start("second", "cell")) {
+            assertThat(expiry(east)).isAfterOrEqualTo(promised);
+        }
+    }
+
+    private static Instant expiry(LiveServer node) {
+        return Instant.parse(
+                node.get("/v1/deleted-graphs").json().at("/graphs/0/expiresAt").asString());
+    }
 }

@@ -1,6 +1,5 @@
 package dev.hedgerow.service.retention;
 
-import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
@@ -10,6 +9,7 @@ import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
@@ -140,17 +140,23 @@ public final class Copies {
                                         row.stamp().instant().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-/** A backup is recorded after its checkpoint, so a restored store lacks the record of its own. */
-public static Stream<String> backupsSince(Reader now, CommitTimestamp created) {
-KeyRange since = KeyRange.below(SERVICE, Tuple.of(BACKUP)).startingAt(SERVICE.key(BACKUP, created));
-return Stream.concat(
-LostCommits.restoredSince(now, created).map(upTo -> backup("the one that this store was restored from", upTo)),
-StreamSupport.stream(now.stream(since).spliterator(), false).map(entry -> entry.key().tuple()).map(key -> backup(key.string(2), key.stamp(1))));
-}
+    /**
+     * A backup is recorded after its checkpoint, so a restored store lacks the record of its own.
+     */
+    public static Stream<String> backupsSince(Reader now, CommitTimestamp created) {
+        KeyRange since =
+                KeyRange.below(SERVICE, Tuple.of(BACKUP)).startingAt(SERVICE.key(BACKUP, created));
+        return Stream.concat(
+                LostCommits.restoredSince(now, created)
+                        .map(upTo -> backup("the one that this store was restored from", upTo)),
+                StreamSupport.stream(now.stream(since).spliterator(), false)
+                        .map(entry -> entry.key().tuple())
+                        .map(key -> backup(key.string(2), key.stamp(1))));
+    }
 
-private static String backup(String place, CommitTimestamp upTo) {
-return "%s, of %s".formatted(place, upTo.instant().truncatedTo(ChronoUnit.SECONDS));
-}
+    private static String backup(String place, CommitTimestamp upTo) {
+        return "%s, of %s".formatted(place, upTo.instant().truncatedTo(ChronoUnit.SECONDS));
+    }
 
     List<Copy> of(CatalogEntry graph) {
         var copies = new ArrayList<Copy>();

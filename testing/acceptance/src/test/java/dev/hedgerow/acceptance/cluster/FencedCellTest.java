@@ -1,0 +1,63 @@
+package dev.hedgerow.acceptance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.api.Query;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.packagednode.PackagedCommand;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cell that only seemed lost returns after a backup has taken its place. */
+@LongTier
+final class FencedCellTest {
+    @TempDir Path folder;
+
+    @Test
+    void formerProcessExitsWhenItResumes() throws Exception {
+        try (var control = node("control");
+                var former = node("former");
+                var restored = node("restored")) {
+            HedgerowClient client = control.startReady(Duration.ofMinutes(1));
+            String token =
+                    client.fleet().createCell("east", Optional.empty()).token().orElseThrow();
+            former.addFlags(List.of("--cell-token", token));
+            former.start();
+            Files.writeString(former.data().resolve("token"), control.token().orElseThrow());
+            run(control, "graph", "create", "shop", "--cell", "east");
+            run(former, "backup", "create", "backup");
+            run(control, "backup", "restore", "backup", "--data", "restored");
+
+            former.pause();
+            restored.addFlags(List.of("--restore-as", "cell"));
+            restored.start();
+            former.resume();
+
+            Programs.await(() -> !former.isRunning());
+            assertThat(former.logTail()).contains("restored elsewhere", "This node exits");
+            assertThat(
+                            client.graph("shop")
+                                    .query(Query.of("CREATE (r:Row) RETURN count(r)"))
+                                    .rows())
+                    .hasToString("[[1]]");
+        }
+    }
+
+    private PackagedNode node(String name) {
+        return new PackagedNode(
+                PackagedNode.distribution(), folder.resolve(name), Environment.system());
+    }
+
+    private void run(PackagedNode node, String... words) {
+        var result = new PackagedCommand(PackagedNode.distribution(), folder).run(node, words);
+        assertThat(result.code()).as("%s", result).isZero();
+    }
+}
