@@ -220,15 +220,17 @@ class SearchModelTest {
         try (Stream<Path> walk = Files.walk(files)) {
             all = walk.filter(Files::isRegularFile).sorted().toList();
         }
+        // the number of files depends on the background indexer, and must not change the history
+        var faults = random.split();
         for (Path file : all) {
-            int fault = random.nextInt(12);
+            int fault = faults.nextInt(12);
             byte[] bytes = Files.readAllBytes(file);
             if (fault == 0 || bytes.length == 0) {
                 Files.delete(file);
             } else if (fault == 1) {
-                Files.write(file, Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+                Files.write(file, Arrays.copyOf(bytes, faults.nextInt(bytes.length)));
             } else if (fault == 2) {
-                bytes[random.nextInt(bytes.length)] ^= 0x10;
+                bytes[faults.nextInt(bytes.length)] ^= 0x10;
                 Files.write(file, bytes);
             }
         }
