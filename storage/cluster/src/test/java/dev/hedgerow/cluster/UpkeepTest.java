@@ -115,6 +115,14 @@ class UpkeepTest extends ClusterFixture {
     }
 
     @Test
+    void rotationSurvivesTheRefusalOfItsOwnConnection() throws IOException {
+        Cluster cluster = founder().cluster();
+        for (int generation = 1; generation <= 100; generation++) {
+            assertThat(cluster.rotateKey(cluster.self())).isEqualTo(generation);
+        }
+    }
+
+    @Test
     void keyIsReplacedAfterThirtyDays() throws IOException {
         Member first = founder();
         var files = new ClusterFolder(folder.resolve("first"));

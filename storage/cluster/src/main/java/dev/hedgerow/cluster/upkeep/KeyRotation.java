@@ -1,5 +1,9 @@
 package dev.hedgerow.cluster.upkeep;
 
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.NodeCertificate;
 import dev.hedgerow.raft.RatisGroups;
@@ -27,9 +31,13 @@ public final class KeyRotation {
     private static final String SERVICE = "rotate-key";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** The refusal of the previous key and that of the current one can each fail a request. */
+    private static final int ATTEMPTS = 3;
+
     private final Store store;
     private final RatisGroups groups;
     private final Holder holder;
+    private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
 
     /** The files with this node's key. */
@@ -41,10 +49,11 @@ public final class KeyRotation {
         NodeCertificate renew();
     }
 
-    KeyRotation(Store store, RatisGroups groups, Holder holder) {
+    KeyRotation(Store store, RatisGroups groups, Holder holder, Clock clock) {
         this.store = store;
         this.groups = groups;
         this.holder = holder;
+        this.clock = clock;
     }
 
     void serve() {
@@ -59,10 +68,27 @@ public final class KeyRotation {
 
     /** Gives a member a new key, and returns its generation. */
     public long rotate(InstanceId member) {
-        // the rotation closes the connection of this request, which is then sent again
         long next = store.transact(tx -> published(tx, member)) + 1;
-        var _ = groups.transport().request(member, SERVICE, Tuple.of(next).encode(), TIMEOUT);
-        return next;
+        Deadline deadline = clock.deadline(TIMEOUT);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                var _ =
+                        groups.transport()
+                                .request(
+                                        member,
+                                        SERVICE,
+                                        Tuple.of(next).encode(),
+                                        deadline.left(clock));
+                return next;
+            } catch (HedgerowException e) {
+                // the request is idempotent, and its success ends its own connection or handshake
+                if (e.failure() != Failure.UNAVAILABLE
+                        || attempt == ATTEMPTS
+                        || deadline.passed(clock)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private static long published(Reader reader, InstanceId member) {

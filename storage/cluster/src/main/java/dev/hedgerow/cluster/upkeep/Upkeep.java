@@ -44,7 +44,7 @@ public final class Upkeep implements AutoCloseable {
         this.addresses = addresses;
         this.environment = environment;
         formats = new Formats(folder, store, groups.transport());
-        keys = new KeyRotation(store, groups, key);
+        keys = new KeyRotation(store, groups, key, environment.clock());
         watch = store.watch(KeyRange.all(ROWS));
     }
 
