@@ -319,6 +319,7 @@ class ReviewEffect:
     open_conflicts: int
     violations: tuple[Violation, ...]
     failed_checks: tuple[str, ...]
+    checks_not_run: dict[str, str]
     objection: str | None = None
 
 

@@ -110,18 +110,8 @@ interface ConflictOptions {
 }
 
 /** The one conflict that the keys are for. */
-function OpenConflict({
-    item,
-    next,
-    graph,
-    id,
-    branches,
-    schema,
-    deciding,
-}: ConflictOptions & {
-    item: ReviewConflict;
-    next: () => void;
-}) {
+function OpenConflict({ item, next, ...options }: ConflictOptions & { item: ReviewConflict; next: () => void }) {
+    const { graph, id, branches, schema, deciding } = options;
     const { conflict, decision } = item;
     const [take, setTake] = useState<Take | "value" | null>(decision?.take ?? null);
     const [typed, setTyped] = useState(decision?.take === "value" ? text(decision.value) : "");
@@ -234,6 +224,7 @@ function OpenConflict({
                         <PenLine /> Other value
                     </Button>
                 )}
+                {conflict.kind === "id-collision" && <Unify {...options} label="Keep both" />}
                 <Button small primary disabled={take === null || busy} onClick={() => void resolve()}>
                     Resolve <kbd>↵</kbd>
                 </Button>
@@ -243,8 +234,8 @@ function OpenConflict({
     );
 }
 
-/** Two nodes with the same unique values. No side can be chosen: a commit on the branch makes them one. */
-function Duplicate({ item: { conflict }, graph, branches, onCommitted }: ConflictOptions & { item: ReviewConflict }) {
+/** Commits to the branch the ids that make duplicates one node, and keep colliding entities apart. */
+function Unify({ graph, branches, onCommitted, label }: ConflictOptions & { label: string }) {
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
     const unify = () => {
@@ -256,6 +247,18 @@ function Duplicate({ item: { conflict }, graph, branches, onCommitted }: Conflic
             .then(onCommitted, setError)
             .finally(() => setBusy(false));
     };
+    return (
+        <>
+            {error && <Failure error={error} />}
+            <Button small primary disabled={busy} onClick={unify}>
+                {label}
+            </Button>
+        </>
+    );
+}
+
+/** Two nodes with the same unique values. No side can be chosen. */
+function Duplicate({ item: { conflict }, ...options }: ConflictOptions & { item: ReviewConflict }) {
     return (
         <div className="conflict" aria-label={`Conflict ${conflict.id}`} role="group">
             <header>
@@ -275,11 +278,8 @@ function Duplicate({ item: { conflict }, graph, branches, onCommitted }: Conflic
                     Each branch has its own node with the same unique values.
                 </span>
                 <span className="space" />
-                <Button small primary disabled={busy} onClick={unify}>
-                    Unify all duplicates
-                </Button>
+                <Unify {...options} label="Unify all duplicates" />
             </footer>
-            {error && <Failure error={error} />}
         </div>
     );
 }

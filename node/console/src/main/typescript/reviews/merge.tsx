@@ -54,7 +54,8 @@ const WHOLE_MERGE: Record<string, string> = {
 };
 
 function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string; isCurrent: boolean }) {
-    const { failedChecks, openConflicts, violations } = effect;
+    const { checksNotRun, openConflicts, violations } = effect;
+    const failedChecks = effect.failedChecks.filter((name) => !Object.hasOwn(checksNotRun, name));
     return (
         <>
             {failedChecks.length > 0 && (
@@ -62,6 +63,11 @@ function Gates({ effect, into, isCurrent }: { effect: ReviewEffect; into: string
                     {failedChecks.join(", ")}
                 </Gate>
             )}
+            {Object.entries(checksNotRun).map(([name, reason]) => (
+                <Gate key={name} tone="removed" icon={<CircleX />} title={`${name} could not run`}>
+                    {reason}
+                </Gate>
+            ))}
             {openConflicts > 0 && (
                 <Gate tone="changed" icon={<CircleDot />} title={`${plural(openConflicts, "open conflict")}`}>
                     Choose a value for each.

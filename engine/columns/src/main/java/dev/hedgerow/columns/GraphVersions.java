@@ -46,6 +46,7 @@ public final class GraphVersions {
     private static final System.Logger LOG = System.getLogger(GraphVersions.class.getName());
     private static final int SCANS_MAX = 2;
     private static final int SMALL_SHARE = 64;
+    private static final int MERGED_SHARE = 4;
 
     private final Semaphore smallScans = new Semaphore(SCANS_MAX);
     private final Semaphore largeScans = new Semaphore(SCANS_MAX);
@@ -56,7 +57,7 @@ public final class GraphVersions {
     private final VersionVectors vectors;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition done = lock.newCondition();
-    private final MergedVersions merged = new MergedVersions();
+    private final MergedVersions merged;
 
     private final VersionCache cache;
 
@@ -107,6 +108,7 @@ public final class GraphVersions {
         this.epochs = new ErasureEpochs(search);
         this.cache = new VersionCache(budget, search::bytes);
         this.reader = reader;
+        this.merged = new MergedVersions(budget / MERGED_SHARE);
         this.vectors = new VersionVectors(reader);
     }
 
@@ -377,21 +379,20 @@ public final class GraphVersions {
     /**
      * The state that a branch would have after a merge. Both branches are read once.
      *
-     * @throws HedgerowException LIMIT_EXCEEDED for a merge with too many changes; those of {@link
-     *     #get}
+     * @throws HedgerowException LIMIT_EXCEEDED if the changes do not fit into the current account;
+     *     those of {@link #get}
      */
     public MergedVersion merged(Graph graph, MergeRequest request, Deadline deadline) {
         GraphVersion base = get(graph, new ViewAddress.Head(request.into()), deadline);
         CommitTimestamp from = graph.head(request.from());
-        Optional<MergedVersion> known = merged.find(graph.id(), request, from, base);
-        if (known.isPresent()) {
-            return known.get();
-        }
+        // a known result can lack vectors that were computed since
         MergedVersion result =
                 vectors.filled(
                         graph,
                         request.into(),
-                        MergedVersion.of(graph, base, request, clock, deadline));
+                        merged.find(graph.id(), request, from, base)
+                                .orElseGet(() ->
+                                        MergedVersion.of(graph, base, request, clock, deadline)));
         merged.put(graph.id(), request, result);
         return result;
     }

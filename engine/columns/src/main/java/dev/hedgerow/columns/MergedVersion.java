@@ -24,9 +24,11 @@ import java.util.function.Predicate;
  *
  * @param base the target branch before the merge
  * @param result in a conflict without a resolution, it has the value of the target branch
- * @param preview all changes, and the number of these conflicts
+ * @param preview with the changes of saved queries, and the number of these conflicts
+ * @param bytes of the changed values
  */
-public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview preview) {
+public record MergedVersion(
+        GraphVersion base, GraphVersion result, MergePreview preview, long bytes) {
     /** The version of a schema that is not stored. */
     public static final int PRIVATE_SCHEMA = 0;
 
@@ -34,18 +36,11 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
      * Merges into a version of the target branch, so that this branch is read once.
      *
      * @param base of the target branch
-     * @throws HedgerowException LIMIT_EXCEEDED for a merge that does not fit into one transaction
+     * @throws HedgerowException LIMIT_EXCEEDED if the changes do not fit into the current account
      */
     static MergedVersion of(
             Graph graph, GraphVersion base, MergeRequest request, Clock clock, Deadline deadline) {
-        MergePreview preview =
-                graph.previewMerge(request, base.commit())
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.LIMIT_EXCEEDED,
-                                        ("The merge of '%s' into '%s' has too many changes to be queried."
-                                                        + " Merge into a new branch, and query that.")
-                                                .formatted(request.from(), request.into())));
+        MergePreview preview = graph.previewMerge(request, base.commit());
         Tables tables = base.tables();
         if (preview.schema().version() != tables.schema().version()) {
             tables = Layouts.migrated(tables, unsaved(preview.schema()));
@@ -54,7 +49,11 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
                 base.with(
                         tables.with(
                                 attached(tables, preview.changes()), () -> check(clock, deadline)));
-        return new MergedVersion(base, result, preview);
+        return new MergedVersion(
+                base,
+                result,
+                preview.with(change -> Schema.isSystem(change.key().type())),
+                preview.bytes());
     }
 
     /**

@@ -19,8 +19,20 @@ final class MergedVersions {
     private static final int MAX = 4;
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
-    private final Cache<Key, MergedVersion> kept =
-            Caffeine.newBuilder().maximumSize(MAX).executor(Runnable::run).build();
+    private final Cache<Key, MergedVersion> kept;
+
+    /**
+     * @param bytes for all results together; a larger one is not kept
+     */
+    MergedVersions(long bytes) {
+        kept =
+                Caffeine.newBuilder()
+                        .maximumWeight(bytes >> 10)
+                        .weigher((Key _, MergedVersion each) ->
+                                (int) (Math.max(bytes / MAX, each.bytes()) >> 10))
+                        .executor(Runnable::run)
+                        .build();
+    }
 
     private record Key(
             GraphId graph,

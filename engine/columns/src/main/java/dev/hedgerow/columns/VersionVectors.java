@@ -94,7 +94,7 @@ public final class VersionVectors {
         try (GraphView view = graph.view(new ViewAddress.Head(into))) {
             GraphVersion result =
                     filled(merged.result(), view, (base, fill) -> base.with(fill.tables()));
-            return new MergedVersion(merged.base(), result, merged.preview());
+            return new MergedVersion(merged.base(), result, merged.preview(), merged.bytes());
         }
     }
 

@@ -17,6 +17,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges of open graphs, in one transaction and as bulk loads. */
@@ -280,6 +283,82 @@ class OpenMergeTest {
                 .hasToString("[[a, null], [c, 1]]");
     }
 
+    private static final String ORDER =
+            "MERGE (c:Cart {user: 1}) CREATE (c)-[:HAS]->(:%s); MATCH (c:Cart) REMOVE c:Cart SET c:Order";
+
+    @Test
+    void entitiesThatHaveLostTheirCommonIdentityCollide() {
+        String debt = "MATCH (a:A) MERGE (a)-[r:OWES {month: 1}]->(a) SET r.%s = 1, r.month = 2";
+        for (var open :
+                List.of(
+                        forked("", "", ORDER.formatted("Tea"), ORDER.formatted("Coffee")),
+                        forked("", "", ORDER.formatted("Tea"), "MERGE (:Cart {user: 1})"),
+                        forked(
+                                "",
+                                "CREATE (:A)",
+                                debt.formatted("tea"),
+                                debt.formatted("coffee")))) {
+            assertThat(conflicts(open))
+                    .extracting(each -> each.kind().name())
+                    .containsExactly("ID_COLLISION");
+            assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Base())))
+                    .isInstanceOf(MergeOutcome.Rejected.class);
+            assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Ours())))
+                    .isInstanceOf(MergeOutcome.Merged.class);
+        }
+    }
+
+    private static MergeRequest ofHead(OpenStore open, String branch, MergeRequest.Source source) {
+        return MergeRequest.of(open.graph().head(branch).toString(), "main", "ann").source(source);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET c.paid = true", "CREATE (c)-[:PAID]->(:Bank)"})
+    void cherryPickChangesAnEntityThatLostItsIdentityOnlyIfBothBranchesInheritIt(String change) {
+        String cart = "MERGE (:Cart {user: 1});";
+        String ours = "MATCH (c:Cart) REMOVE c:Cart SET c:Order";
+        String theirs = "MATCH (c:Cart) " + change;
+        var own = forked("", "", cart + ours, cart + theirs);
+        var inherited = forked("", cart, ours, theirs);
+
+        assertThat(own.graph().merge(ofHead(own, "dev", MergeRequest.Source.CHERRY_PICK)))
+                .isInstanceOf(MergeOutcome.Conflicts.class);
+        assertThat(
+                        inherited
+                                .graph()
+                                .merge(ofHead(inherited, "dev", MergeRequest.Source.CHERRY_PICK)))
+                .isInstanceOf(MergeOutcome.Merged.class);
+    }
+
+    @Test
+    void revertOfADeletionDoesNotFuseTheNodeWithALaterOne() {
+        var open = forked("", "MERGE (c:Cart {user: 1}) SET c.tea = 1; MATCH (c) DELETE c", "", "");
+        MergeRequest revert = ofHead(open, "main", MergeRequest.Source.REVERT);
+        run(open, "main", ORDER.formatted("Coffee"));
+
+        assertThat(open.graph().merge(revert)).isInstanceOf(MergeOutcome.Conflicts.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "zip: String?  | zip: I64? | excludes",
+                "k: Any? @index | k: Any? @unique | excludes",
+                "k: Any? @merge(min) | k: Any? @merge(max) | excludes",
+                "a: Any? @index(name: \"lookup\") | b: Any? @index(name: \"lookup\") | lookup' on P(b)"
+            })
+    void rulesThatExcludeEachOtherAreNeitherMergedNorDeclared(
+            String ours, String theirs, String reason) {
+        var open = forked("", "", "", "");
+        open.migrate("main", "node P { %s }".formatted(ours));
+        open.migrate("dev", "node P { %s }".formatted(theirs));
+
+        assertThatThrownBy(() -> open.graph().merge(MERGE)).hasMessageContaining(reason);
+        assertThatThrownBy(() -> open.migrate("main", "node P { %s  %s }".formatted(ours, theirs)))
+                .isInstanceOf(HedgerowException.class);
+    }
+
     private static String statement(Random random) {
         String node =
                 "(a:%s {k: %d})".formatted(random.nextBoolean() ? "A" : "B", random.nextInt(3));
@@ -293,7 +372,9 @@ class OpenMergeTest {
                     "MERGE %s MERGE (b:A {k: %d}) MERGE (a)-[r:R]->(b) SET r.%s = %d"
                             .formatted(node, random.nextInt(3), property, random.nextInt(3));
             case 7 -> "MATCH %s-[r]->() DELETE r".formatted(node);
-            case 8 -> "MATCH %s SET a.k = %d".formatted(node, random.nextInt(3));
+            case 8 ->
+                    "MATCH %s SET a.first = coalesce(a.first, a.k), a.k = %d"
+                            .formatted(node, random.nextInt(3));
             default -> "MATCH %s DETACH DELETE a".formatted(node);
         };
     }
@@ -313,6 +394,21 @@ class OpenMergeTest {
         return facts;
     }
 
+    /** The nodes that both sides have created, and of which one no longer has its first key. */
+    private static List<String> collisions(
+            Map<String, Object> base, Map<String, Object> ours, Map<String, Object> theirs) {
+        return ours.keySet().stream()
+                .filter(id -> theirs.containsKey(id) && !base.containsKey(id))
+                .filter(id ->
+                        Stream.of(ours, theirs)
+                                .anyMatch(side ->
+                                        side.containsKey(id + ".first")
+                                                && !Objects.equals(
+                                                        side.get(id + ".first"),
+                                                        side.get(id + ".k"))))
+                .toList();
+    }
+
     @Test
     void randomBranchesMergeFactByFact() {
         long seed = Seeds.next();
@@ -330,6 +426,12 @@ class OpenMergeTest {
             run(open, "dev", some.get());
             Map<String, Object> expected = facts(open, "main");
             Map<String, Object> theirs = facts(open, "dev");
+            assertThat(
+                            conflicts(open).stream()
+                                    .filter(each -> each.kind().name().equals("ID_COLLISION"))
+                                    .map(each -> each.row().orElseThrow().id().toString()))
+                    .as("seed %d, round %d", seed, round)
+                    .containsExactlyInAnyOrderElementsOf(collisions(base, expected, theirs));
             Stream.concat(base.keySet().stream(), theirs.keySet().stream())
                     .filter(fact -> !Objects.equals(base.get(fact), theirs.get(fact)))
                     .forEach(fact -> expected.compute(fact, (_, _) -> theirs.get(fact)));

@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -40,23 +41,27 @@ public final class MaterializationLocks {
         this.ids = new Ids(environment);
     }
 
-    /** {@link #acquire(Transaction, GraphId, String, Duration)} in a transaction of its own. */
+    /**
+     * Takes the lock when it is free or its lease has run out.
+     *
+     * @param holder names the activity for people, and proves nothing; 1 to 255 characters
+     * @throws HedgerowException LOCKED while it is held, with the holder and the end of the lease
+     */
     public LockClaim acquire(GraphId graph, String holder, Duration lease) {
-        return store.transact(tx -> acquire(tx, graph, holder, lease));
+        return store.transact(tx -> acquire(tx, graph, holder, lease, false));
     }
 
-    /**
-     * Takes the lock when it is free or its lease has run out, or over from an earlier claim of the
-     * same holder, which is refused from then on.
-     *
-     * @param holder one activity, such as an operation's id; 1 to 255 characters
-     * @throws HedgerowException LOCKED while another holder has it, with its name and the end of
-     *     its lease
-     */
-    public LockClaim acquire(Transaction tx, GraphId graph, String holder, Duration lease) {
+    /** {@link #acquire} for an operation. It fences the claim of its own earlier attempt. */
+    public LockClaim acquire(GraphId graph, OperationId holder, Duration lease) {
+        return store.transact(tx -> acquire(tx, graph, holder.value(), lease, true));
+    }
+
+    private LockClaim acquire(
+            Transaction tx, GraphId graph, String holder, Duration lease, boolean resumes) {
         checkWords(holder, lease);
         Row row = row(tx, graph);
-        Optional<LockView> other = held(graph, row).filter(view -> !view.holder().equals(holder));
+        Optional<LockView> other =
+                held(graph, row).filter(view -> !(resumes && view.holder().equals(holder)));
         if (other.isPresent()) {
             throw locked(other.get());
         }

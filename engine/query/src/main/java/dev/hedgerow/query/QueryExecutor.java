@@ -301,13 +301,14 @@ final class QueryExecutor {
 
     private GraphVersion merged(Call call, String from) {
         if (call.at() instanceof ViewAddress.Head(String into)) {
+            var merge = MergeRequest.of(from, into, "");
             MergedVersion merged =
                     call.account()
                             .offCpu(() ->
-                                    versions.merged(
-                                            call.graph(),
-                                            MergeRequest.of(from, into, ""),
-                                            call.deadline()));
+                                    call.account()
+                                            .bind(() ->
+                                                    versions.merged(
+                                                            call.graph(), merge, call.deadline())));
             long conflicts = merged.preview().inConflict();
             if (conflicts > 0) {
                 throw HedgerowException.of(

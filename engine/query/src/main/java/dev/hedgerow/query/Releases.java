@@ -15,6 +15,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -23,7 +24,9 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -243,7 +246,9 @@ public final class Releases {
         try (GraphView view = graph.view(at, version.commit())) {
             long stored = 0;
             for (NodeType type : view.schema().nodes()) {
-                stored += view.count(type);
+                boolean isRetiredIds =
+                        view.schema().isOpen() && type.name().equals(OpenRow.RETIRED);
+                stored += isRetiredIds ? 0 : view.count(type);
             }
             for (EdgeType type : view.schema().edges()) {
                 stored += view.count(type);
@@ -341,6 +346,17 @@ public final class Releases {
     /** The keys of all releases, for callers that cache their absence. */
     public static KeyRange keys() {
         return QueryKeys.releases();
+    }
+
+    /**
+     * The rows of a graph with free text, and its positions: reasons of releases, and the holder of
+     * the lock.
+     */
+    public static Map<KeyRange, List<Integer>> texts(GraphId graph) {
+        var texts = new LinkedHashMap<KeyRange, List<Integer>>();
+        texts.put(QueryKeys.releases(graph), List.of(7, 11));
+        texts.put(KeyRange.single(QueryKeys.lock(graph)), List.of(2));
+        return texts;
     }
 
     /** The releases of a graph, the names of their protections, and its lock. */

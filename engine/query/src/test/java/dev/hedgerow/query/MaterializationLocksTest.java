@@ -3,9 +3,12 @@ package dev.hedgerow.query;
 import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.store.Store;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -66,9 +69,11 @@ class MaterializationLocksTest {
 
     @Test
     void P4_holderThatResumesTakesItsOwnLockOver() {
-        LockClaim before = fixture.lock("op_1");
+        OperationId operation = new Ids(Environment.system()).operation();
+        LockClaim before = locks.acquire(graph, operation, LEASE);
 
-        LockClaim after = fixture.lock("op_1");
+        refused(Failure.LOCKED, () -> fixture.lock(operation.value()));
+        LockClaim after = locks.acquire(graph, operation, LEASE);
 
         assertThat(after.fence()).isEqualTo(before.fence() + 1);
         refused(Failure.STALE_EPOCH, () -> promote(before));
@@ -111,7 +116,8 @@ class MaterializationLocksTest {
         LockClaim claim = fixture.lock("op_1");
         try (HeldLock held = locks.hold(claim, LEASE)) {
             held.check();
-            LockClaim newer = fixture.lock("op_1");
+            locks.breakLock(graph);
+            LockClaim newer = fixture.lock("op_2");
             fixture.clock.advance(LEASE.dividedBy(3));
             eventually(() -> lost(held));
             assertThat(newer.fence()).isEqualTo(claim.fence() + 1);

@@ -1,6 +1,8 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Transaction;
 import java.util.Optional;
 
 /**
@@ -62,5 +64,13 @@ public record Branch(
     public record Rules(boolean isProtected, boolean allowsSelfMerge, boolean isPrivate) {
         /** Every writer may change the branch. */
         public static final Rules NONE = new Rules(false, false, false);
+    }
+
+    /** Arranges that {@link Graph#fillIndexes} runs on a branch, durably. */
+    public interface Backfills {
+        /**
+         * Joins the transaction of a merge, restore or new branch that leaves an index incomplete.
+         */
+        void request(Transaction tx, GraphId graph, String branch);
     }
 }

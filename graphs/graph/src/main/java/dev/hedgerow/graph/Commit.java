@@ -150,7 +150,7 @@ public record Commit(
                 Optional<Change.Kind> kind,
                 Optional<String> after,
                 int limit) {
-            /** All changes. */
+            /** All changes, to be applied: only rows of the system have their state before. */
             public static final Selection ALL = first(Integer.MAX_VALUE);
 
             /** The first changes of all types and kinds. */

@@ -84,7 +84,7 @@ public final class Erasure {
      * Recognizes the erased data outside of the graph.
      *
      * @param conflicts accepts the ids of merge conflicts that can be about it
-     * @param texts accepts texts that have a key of the node as a word
+     * @param texts accepts texts that have a key, name or unique value of the node as a word
      */
     public record Mentions(Predicate<String> conflicts, Predicate<String> texts) {}
 

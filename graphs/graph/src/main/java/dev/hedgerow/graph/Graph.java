@@ -364,9 +364,9 @@ public final class Graph {
      * Previews a merge into an earlier state of the target branch, with all changes.
      *
      * @param into a commit of the target branch
-     * @return empty if the merge has more changes than one transaction can hold
+     * @throws dev.hedgerow.kernel.HedgerowException LIMIT_EXCEEDED beyond the current account
      */
-    public Optional<MergePreview> previewMerge(MergeRequest request, CommitTimestamp into) {
+    public MergePreview previewMerge(MergeRequest request, CommitTimestamp into) {
         return merger.preview(request, into);
     }
 

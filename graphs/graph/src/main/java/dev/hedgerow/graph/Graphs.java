@@ -67,6 +67,7 @@ public final class Graphs {
     private final SchemaVersions schemas;
     private volatile BiConsumer<GraphId, String> writes = (_, _) -> {};
     private volatile Consumer<GraphId> uses = _ -> {};
+    private volatile Branch.Backfills backfills = (_, _, _) -> {};
 
     /** A catalog that sorts large loads in the system's temporary folder. */
     public Graphs(Store store, Environment environment) {
@@ -231,7 +232,13 @@ public final class Graphs {
 
     private GraphContext context(GraphId id) {
         return new GraphContext(
-                id, store, environment, schemas, loads, branch -> writes.accept(id, branch));
+                id,
+                store,
+                environment,
+                schemas,
+                loads,
+                branch -> writes.accept(id, branch),
+                (tx, branch) -> backfills.request(tx, id, branch));
     }
 
     /**
@@ -256,6 +263,10 @@ public final class Graphs {
     /** Sets the listener that runs before a graph is opened. It can block, and throw. */
     public void onUse(Consumer<GraphId> listener) {
         uses = listener;
+    }
+
+    public void onIncompleteIndex(Branch.Backfills listener) {
+        backfills = listener;
     }
 
     /** The graph that has recently moved away with this name. */

@@ -49,7 +49,13 @@ public record MergeConflict(
          * In an open graph, each has its own node with the same unique values. No resolution
          * applies: a commit on the merged branch must give its node the id of ours.
          */
-        DUPLICATE
+        DUPLICATE,
+        /**
+         * In an open graph, each has created an entity with this derived id, and one of them has
+         * lost the identity since. Choosing a side makes them one entity, with the relationships of
+         * both. To keep both, a commit on the merged branch gives its entity another id.
+         */
+        ID_COLLISION
     }
 
     /**

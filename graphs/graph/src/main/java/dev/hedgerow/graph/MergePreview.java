@@ -1,12 +1,14 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The effect that a merge would have now.
@@ -35,6 +37,26 @@ public record MergePreview(
         long inConflict,
         List<Violation> violations) {
     public static final int CHANGES_MAX = 1_000;
+
+    /** The same preview with fewer changes. */
+    public MergePreview with(Predicate<Change> isListed) {
+        return new MergePreview(
+                from,
+                into,
+                schema,
+                schemaSteps,
+                counts,
+                changes.stream().filter(isListed).toList(),
+                next,
+                conflicts,
+                inConflict,
+                violations);
+    }
+
+    /** The approximate heap of the listed changes. */
+    public long bytes() {
+        return changes.stream().mapToLong(Sizes::inHeap).sum();
+    }
 
     /**
      * What a preview lists.

@@ -5,6 +5,7 @@ import dev.hedgerow.search.IndexOptions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -113,6 +114,18 @@ public record LabelRule(
     /** Its label, and the others of a search index. */
     public List<String> labels() {
         return Stream.concat(Stream.of(label), options.otherLabels().stream()).toList();
+    }
+
+    /**
+     * Equal for two rules that exclude each other: they have one kind, on the same labels and
+     * properties. Uniqueness and key constraints count as the range index that they have.
+     */
+    public List<Object> subject() {
+        return List.of(
+                kind.isUnique() ? Kind.RANGE_INDEX : kind,
+                isOfNodes,
+                Set.copyOf(labels()),
+                properties);
     }
 
     /** Whether two rules differ at most in their names. */

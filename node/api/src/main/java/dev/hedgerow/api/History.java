@@ -203,7 +203,8 @@ public final class History {
             String id,
             @Constraint(examples = "Airport ABE") String entity,
             Optional<String> caption,
-            @Constraint(examples = {"property", "deleted-and-changed", "duplicate"}) String kind,
+            @Constraint(examples = {"property", "deleted-and-changed", "duplicate", "id-collision"})
+                    String kind,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) String property,
             Side base,
             Side ours,

@@ -66,7 +66,7 @@ public record Release(
     /**
      * A claim, or its renewal when the request has a token.
      *
-     * @param holder names the activity. The same holder can take the lock again.
+     * @param holder names the activity for people. Only the token proves who holds the lock.
      */
     public record AcquireLock(
             @Constraint(max = 255) Optional<String> holder,

@@ -59,7 +59,9 @@ public record Review(
      * @param openConflicts the number of conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
-     * @param changedChecks checks that the merge adds, alters or removes, or whose names it renames
+     * @param checksNotRun why some of {@code failedChecks} could not run, by name
+     * @param changedChecks checks that the merge adds, alters or removes, or whose names or search
+     *     indexes it changes
      * @param objection why the protection of {@code into} does not let the caller merge
      * @param schema how the merge changes the schema
      * @param brokenQueries names of the graph's queries that run now, and would fail after the
@@ -74,6 +76,7 @@ public record Review(
             long openConflicts,
             List<Violation> violations,
             List<String> failedChecks,
+            Map<String, String> checksNotRun,
             List<String> changedChecks,
             Optional<String> objection,
             List<SchemaChange> schema,

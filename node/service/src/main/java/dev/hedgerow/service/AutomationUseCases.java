@@ -253,7 +253,7 @@ public final class AutomationUseCases {
     }
 
     private Graph scheduled(Principal principal, String graph) {
-        authorizer.check(principal, AccessLevel.ADMINISTER, "change a schedule");
+        authorizer.checkAllBranches(principal, "change a schedule");
         return authorizer.branch(principal, "change a schedule", graph, Branch.MAIN);
     }
 

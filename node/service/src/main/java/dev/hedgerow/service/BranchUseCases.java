@@ -271,7 +271,7 @@ public final class BranchUseCases {
     public RowUseCases.NamedResult restore(
             Principal principal, String graph, Restore restore, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, "restore", graph, restore.branch());
-        int before = open.schema(restore.branch()).version();
+
         var request = request(principal, restore);
         var restored =
                 RequestOperation.runIfLarge(
@@ -286,9 +286,7 @@ public final class BranchUseCases {
                                                 principal,
                                                 () -> open.restore(request, run.and(progress)))
                                         .orThrow());
-        if (open.schema(restore.branch()).version() != before) {
-            open.fillIndexes(restore.branch(), _ -> {});
-        }
+
         return new RowUseCases.NamedResult(open.entry().name(), restore.branch(), restored);
     }
 

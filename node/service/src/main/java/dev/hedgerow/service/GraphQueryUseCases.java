@@ -406,7 +406,13 @@ public final class GraphQueryUseCases {
         } else {
             MergeRequest merge = merge(open, request.to());
             address = new ViewAddress.Head(merge.into());
-            versions = queries.versions(open, before(request, merge), merge, timeout);
+            versions =
+                    queries.withMemory(
+                            principal.account(),
+                            account ->
+                                    account.bind(() ->
+                                            queries.versions(
+                                                    open, before(request, merge), merge, timeout)));
         }
         return new ComparisonPlan(
                 principal, open, versions, selected(open, address, versions, request));

@@ -349,7 +349,7 @@ public final class GraphUseCases {
      */
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
         String what = "delete a graph";
-        authorizer.checkErasure(principal, what);
+        authorizer.checkAllBranches(principal, what);
         BiFunction<Transaction, CatalogChanges.Change, String> delete =
                 (tx, change) -> {
                     CatalogEntry entry =

@@ -87,9 +87,9 @@ public final class MergeUseCases {
      * @param into the head of the target branch
      * @param conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
-     * @param failedChecks the names of checks that have rows on the result, or cannot run on it
+     * @param checks of the target branch, on the result
      * @param changedChecks the names of checks that the merge adds, alters or removes, or whose
-     *     names it renames
+     *     names or search indexes it changes
      * @param schema how the merge changes the schema
      * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
      */
@@ -99,13 +99,13 @@ public final class MergeUseCases {
             Counts counts,
             long conflicts,
             List<Violation> violations,
-            List<String> failedChecks,
+            Checks.Result checks,
             List<String> changedChecks,
             List<SchemaStep> schema,
             List<String> brokenQueries) {
         public Effect {
             violations = List.copyOf(violations);
-            failedChecks = List.copyOf(failedChecks);
+
             changedChecks = List.copyOf(changedChecks);
             schema = List.copyOf(schema);
             brokenQueries = List.copyOf(brokenQueries);
@@ -205,28 +205,20 @@ public final class MergeUseCases {
                                 text, serviceDependencies.environment().clock().instant()));
     }
 
-    /** Merges, and fills new indexes. */
     private MergeOutcome merge(
             Principal principal,
             Graph graph,
             MergeRequest request,
             MergeRequest.Progress progress) {
-        int before = graph.schema(request.into()).version();
-        MergeOutcome outcome =
-                RequestOperation.runIfLarge(
-                        serviceDependencies,
-                        principal,
-                        request.source().verb(),
-                        graph,
-                        request.into(),
-                        run ->
-                                serviceDependencies.charged(
-                                        principal, () -> graph.merge(request, run.and(progress))));
-        if (outcome instanceof MergeOutcome.Merged
-                && graph.schema(request.into()).version() != before) {
-            graph.fillIndexes(request.into(), _ -> {});
-        }
-        return outcome;
+        return RequestOperation.runIfLarge(
+                serviceDependencies,
+                principal,
+                request.source().verb(),
+                graph,
+                request.into(),
+                run ->
+                        serviceDependencies.charged(
+                                principal, () -> graph.merge(request, run.and(progress))));
     }
 
     /**
@@ -356,7 +348,7 @@ public final class MergeUseCases {
             }
             checks.requirePassed(
                     principal,
-                    effect.failedChecks(),
+                    effect.checks(),
                     gate.reason(),
                     "The result of the merge",
                     gate.remedy());

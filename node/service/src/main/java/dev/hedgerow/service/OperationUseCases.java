@@ -222,7 +222,7 @@ public final class OperationUseCases {
         if (rule.isPresent()) {
             var _ = authorizer.change(principal, action, rule.get().graph(), rule.get().branch());
         } else if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
-            authorizer.checkErasure(principal, action);
+            authorizer.checkAllBranches(principal, action);
         } else if (schema.isPresent()) {
             var _ =
                     authorizer.change(
@@ -244,7 +244,7 @@ public final class OperationUseCases {
                         HibernateGraph.KIND,
                         GraphBackup.KIND)
                 .contains(operation.kind())) {
-            authorizer.check(principal, AccessLevel.ADMINISTER, action);
+            authorizer.checkAllBranches(principal, action);
         } else {
             authorizer.checkTenant(principal, AccessLevel.ADMINISTER, action);
         }

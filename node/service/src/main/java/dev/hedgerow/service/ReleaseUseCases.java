@@ -58,7 +58,7 @@ public final class ReleaseUseCases {
     /**
      * Takes the materialization lock, so that only its holder changes releases.
      *
-     * @param holder names the activity; the same holder can take the lock again
+     * @param holder names the activity
      */
     public LockClaim acquireLock(Principal principal, String graph, String holder, Duration lease) {
         Graph open = authorizer.publish(principal, "take the lock", graph, Branch.MAIN);

@@ -21,6 +21,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.Queries.WriteAttempt;
@@ -335,7 +336,13 @@ public final class RowUseCases {
                 open.entry().name(),
                 from,
                 serviceDependencies.charged(
-                        principal, () -> Unification.commit(open, into, request)));
+                        principal,
+                        () ->
+                                Unification.commit(
+                                        open,
+                                        into,
+                                        request,
+                                        new Ids(serviceDependencies.environment()))));
     }
 
     /** The changes of one node, with the name of its graph. */

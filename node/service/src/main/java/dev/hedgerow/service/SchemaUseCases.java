@@ -336,7 +336,7 @@ public final class SchemaUseCases {
         // a plan can be made for a tag, but its operation would fail
         var _ = open.branch(requested.branch());
         if (requested.allowDataLoss()) {
-            authorizer.checkErasure(principal, "erase dropped values");
+            authorizer.checkAllBranches(principal, "erase dropped values");
         } else if (!principal.right().includes(AccessLevel.ADMINISTER)) {
             // conversions and indexes write rows; an administrator can make room with a change
             authorizer.checkStorage(principal);

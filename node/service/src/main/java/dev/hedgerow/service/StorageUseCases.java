@@ -109,7 +109,7 @@ public final class StorageUseCases {
             Principal principal, String graph, Optional<Duration> retention, Optional<String> key) {
         Graph open =
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
-        authorizer.checkErasure(principal, "change a retention");
+        authorizer.checkAllBranches(principal, "change a retention");
         var _ =
                 idempotentExecutor
                         .of(open.id())
@@ -152,6 +152,7 @@ public final class StorageUseCases {
 
     /** Starts to remove what the retention of a graph does not keep. */
     public OperationId compact(Principal principal, String graph, Optional<String> key) {
+        authorizer.checkAllBranches(principal, "compact a graph");
         return start(
                 principal,
                 "compact a graph",
@@ -189,7 +190,7 @@ public final class StorageUseCases {
                             authorizer.graph(
                                     tx, principal, AccessLevel.ADMINISTER, "erase a node", graph);
 
-                    authorizer.checkErasure(principal, "erase a node");
+                    authorizer.checkAllBranches(principal, "erase a node");
                     String id = new Ids(serviceDependencies.environment()).body();
                     String subject =
                             serviceDependencies.graphs().erasure(entry.id(), id).plan(tx, node);
@@ -210,7 +211,7 @@ public final class StorageUseCases {
      * @param graph a name means a deleted graph only if no graph has it now
      */
     public OperationId purge(Principal principal, String graph, Optional<String> key) {
-        authorizer.checkErasure(principal, "purge a graph");
+        authorizer.checkAllBranches(principal, "purge a graph");
         try (var change = serviceDependencies.cells().catalog().begin()) {
             return start(
                     principal,

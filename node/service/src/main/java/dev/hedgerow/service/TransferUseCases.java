@@ -282,7 +282,7 @@ public final class TransferUseCases {
     /** The id of a graph that the caller may write to the archive location. */
     private String archived(Principal principal, String what, String graph) {
         GraphId id = authorizer.entry(principal, AccessLevel.ADMINISTER, what, graph).id();
-        authorizer.checkErasure(principal, what);
+        authorizer.checkAllBranches(principal, what);
         var _ = archive.open("graphs");
         return id.value();
     }

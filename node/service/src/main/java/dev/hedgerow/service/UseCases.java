@@ -22,6 +22,7 @@ import dev.hedgerow.service.automation.Promotions;
 import dev.hedgerow.service.job.ApplySchema;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
 import dev.hedgerow.service.job.ChangeRule;
+import dev.hedgerow.service.job.FillIndexes;
 import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.job.UnfinishedChange;
 import dev.hedgerow.service.retention.CompactGraph;
@@ -67,6 +68,7 @@ public final class UseCases {
     private final FleetUseCases fleet;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
+    private final FillIndexes fillIndexes;
 
     private final Authorizer authorizer;
     private final Promotions promotions;
@@ -87,6 +89,8 @@ public final class UseCases {
         compactGraph = new CompactGraph(parts.store(), parts.graphs());
         deletion = new GraphDeletion(parts, removeGraph, erase);
         fleet = new FleetUseCases(parts, authorizer, once, () -> transfers().moveGraph());
+        fillIndexes = new FillIndexes(parts.graphs(), parts.operations());
+        parts.graphs().onIncompleteIndex(fillIndexes);
         var unfinished = new UnfinishedChange(parts.operations());
         applySchema = new ApplySchema(parts.graphs(), unfinished, erase, Failpoints.none());
         changeRule = new ChangeRule(parts.graphs(), parts.operations(), authorizer, applySchema);
@@ -146,6 +150,7 @@ public final class UseCases {
                         exports.operationType(),
                         applySchema,
                         changeRule,
+                        fillIndexes,
                         erase,
                         compactGraph,
                         deletion);

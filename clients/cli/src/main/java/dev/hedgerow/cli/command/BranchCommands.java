@@ -178,7 +178,8 @@ public final class BranchCommands {
 
     @Command(
             name = "unify",
-            description = "Give the duplicates of a merge the ids that the other branch has")
+            description =
+                    "Change ids so that a merge joins duplicates, and keeps colliding entities apart")
     int unify(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(

@@ -118,7 +118,14 @@ public final class ReviewCommands {
                 .print(preview(review, effect, graph.reviewChanges(id, CHANGES), conflicts));
         printDecisions(conflicts);
         list("The merge changes the checks: ", effect.changedChecks());
-        list("The result fails the checks: ", effect.failedChecks());
+        list(
+                "The result fails the checks: ",
+                effect.failedChecks().stream()
+                        .filter(name -> !effect.checksNotRun().containsKey(name))
+                        .toList());
+        effect.checksNotRun()
+                .forEach((name, reason) ->
+                        session.print("The check %s could not run: %s".formatted(name, reason)));
         list("These saved queries would fail: ", effect.brokenQueries());
         session.print(nextStep(review, effect));
         return 0;

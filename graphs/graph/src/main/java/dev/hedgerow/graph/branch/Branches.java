@@ -2,6 +2,7 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.merge.MergeBase;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -106,6 +107,16 @@ public final class Branches {
 
     private BranchRecord create(Transaction tx, CreateBranch request) {
         BranchRecord branch = fork(tx, request);
+        if (request.from() instanceof ViewAddress.Head(String parent)) {
+            // the backfill of the parent does not reach its fork
+            BranchRecord record = BranchRecord.readable(tx, graphContext.id(), parent);
+            IndexBackfill.request(
+                    tx,
+                    graphContext,
+                    request.name(),
+                    BranchOverlay.snapshot(graphContext.id(), record, tx),
+                    graphContext.rows(record.schemaVersion()));
+        }
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
                 GraphKeys.branchTuple(graphContext.id(), request.name()),

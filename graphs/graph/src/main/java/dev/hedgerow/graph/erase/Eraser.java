@@ -29,7 +29,6 @@ import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +45,6 @@ public final class Eraser {
 
     /** The number of edges that one commit deletes. */
     private static final int EDGES_MAX = 5_000;
-
-    /** Of the values by which texts are searched for a node. */
-    private static final int WORD_MAX = 1_024;
-
-    private static final int WORDS_MAX = 100;
 
     private final GraphContext graph;
     private final String id;
@@ -70,42 +64,15 @@ public final class Eraser {
         NodeRef node =
                 new NodeIdentity(graph, new TypeHistory(tx.snapshot(), graph)).parse(key, main);
         RowMapper rows = graph.rows(main.version());
-        if (!main.isOpen() || !key.type().equals(OpenRow.NODE)) {
-            return plan(
-                    tx,
-                    new Subject(
-                            "a node of " + key.type(),
-                            List.of(node),
-                            List.of(),
-                            List.of(),
-                            List.of(),
-                            List.of()));
-        }
-        var words = new LinkedHashSet<String>();
-        for (String name : branchNames(tx.snapshot())) {
-            BranchOverlay.snapshot(
-                            graph.id(), BranchRecord.read(tx.snapshot(), graph.id(), name), tx)
-                    .get(space -> space.node(node))
-                    .ifPresent(row ->
-                            OpenRow.of(rows.values(node, row.value()))
-                                    .naming()
-                                    .values()
-                                    .forEach(value -> words.add(value.toString())));
-        }
+        boolean isOpen = main.isOpen() && key.type().equals(OpenRow.NODE);
         // a retired id is a hash of the values that the node once had
-        List<NodeRef> nodes = List.of(node, rows.retired((UUID) rows.key(node).key().getFirst()));
+        List<NodeRef> nodes =
+                isOpen
+                        ? List.of(node, rows.retired((UUID) rows.key(node).key().getFirst()))
+                        : List.of(node);
+        String description = isOpen ? "a node" : "a node of " + key.type();
         return plan(
-                tx,
-                new Subject(
-                        "a node",
-                        nodes,
-                        List.of(),
-                        List.of(),
-                        words.stream()
-                                .filter(word -> word.length() <= WORD_MAX)
-                                .limit(WORDS_MAX)
-                                .toList(),
-                        List.of()));
+                tx, new Subject(description, nodes, List.of(), List.of(), List.of(), List.of()));
     }
 
     /** See {@code Erasure.plan}. */
@@ -204,7 +171,7 @@ public final class Eraser {
                 "A writer keeps writing %s again".formatted(subject.description()));
     }
 
-    /** The keys are stored first, because the rows that link them will be gone. */
+    /** Keys and names are stored first, because the rows that have them will be gone. */
     private Subject withAllKeys(Subject planned, Consumer<String> waiting) {
         CommitTimestamp upTo = graph.store().versions().settle(waiting);
         long branches = graph.store().transact(tx -> GraphKeys.branchCount(tx, graph.id()));

@@ -14,7 +14,9 @@ import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
 import dev.hedgerow.schema.Schema;
@@ -24,6 +26,7 @@ import dev.hedgerow.store.Store.Version;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,12 @@ import org.jspecify.annotations.Nullable;
  * node that may be another one stays, and the report says so.
  */
 final class NodeIdentity {
+    /** Of the values by which texts are searched for a node. */
+    private static final int WORD_MAX = 1_024;
+
+    private static final int WORDS_MAX = 200;
+    private static final List<String> NAMING = List.of("name", "title");
+
     private final GraphContext graph;
     private final TypeHistory schemas;
 
@@ -68,7 +77,7 @@ final class NodeIdentity {
         throw Objects.requireNonNull(first);
     }
 
-    /** The subject with the keys that its node has had in other types. */
+    /** The subject with the keys that its node has had in other types, and with all its names. */
     Subject complete(Subject subject, long branches, CommitTimestamp upTo) {
         NodeRef first = subject.nodes().getFirst();
         var nodes = new LinkedHashSet<>(subject.nodes());
@@ -88,7 +97,9 @@ final class NodeIdentity {
                 }
             }
         }
-        List<String> notes =
+        var words = new LinkedHashSet<>(subject.words());
+        nodes.forEach(node -> addNames(node, branches, upTo, words));
+        Stream<String> notes =
                 schemas.numbers(first.type()).stream()
                         .map(type -> schemas.of(type).getLast())
                         .filter(type -> ofType(nodes, type).isEmpty())
@@ -100,15 +111,66 @@ final class NodeIdentity {
                                                         ? "of generated ids"
                                                         : type.key().stream()
                                                                 .map(Property::name)
-                                                                .toList()))
-                        .toList();
+                                                                .toList()));
+        Optional<String> unsearched =
+                Optional.of(
+                                "The node had more than %d names and unique values, and messages with the older ones stay."
+                                        .formatted(WORDS_MAX))
+                        .filter(_ -> words.size() > WORDS_MAX);
         return new Subject(
                 subject.description(),
                 List.copyOf(nodes),
                 List.of(),
                 List.of(),
-                subject.words(),
-                notes);
+                words.stream().limit(WORDS_MAX).toList(),
+                Stream.concat(notes, unsearched.stream()).toList());
+    }
+
+    /** The names and unique strings in every version of a node, also on deleted branches. */
+    private void addNames(NodeRef node, long branches, CommitTimestamp upTo, Set<String> words) {
+        var numbers = new HashSet<Integer>();
+        var names = new HashSet<>(NAMING);
+        for (EntityType type : schemas.of(node.type())) {
+            NAMING.forEach(
+                    name -> type.property(name).map(Property::number).ifPresent(numbers::add));
+            for (Constraint.Unique unique : type.shape().uniques()) {
+                unique.labelRule()
+                        .ifPresentOrElse(
+                                rule -> names.addAll(rule.properties()),
+                                () -> numbers.addAll(unique.properties()));
+            }
+        }
+        for (long branch = 0; branch < branches; branch++) {
+            stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(node)), upTo)
+                    .flatMap(version -> names(node, version.value().orElseThrow(), numbers, names))
+                    .filter(word -> word.length() <= WORD_MAX)
+                    .takeWhile(_ -> words.size() <= WORDS_MAX)
+                    .forEach(words::add);
+        }
+    }
+
+    private Stream<String> names(
+            NodeRef node, byte[] row, Set<Integer> numbers, Set<String> names) {
+        RowMapper rows = graph.rows(schemas.versions().getLast().version());
+        if (!rows.schema().isOpen() || !rows.of(node).isOpen()) {
+            // by number, because the schema of a version is not known
+            Map<Integer, @Nullable Object> stored = TypeRowCodec.elements(row);
+            return numbers.stream()
+                    .map(stored::get)
+                    .filter(String.class::isInstance)
+                    .map(String::valueOf);
+        }
+        OpenRow open = OpenRow.of(rows.values(node, row));
+        return Stream.concat(
+                        open.naming().values().stream(),
+                        names.stream().map(open.properties()::get).filter(String.class::isInstance))
+                .map(String::valueOf);
+    }
+
+    /** The versions that are not deletions; the newest of each key comes first. */
+    private Stream<Version> stored(KeyRange range, CommitTimestamp upTo) {
+        return StreamSupport.stream(graph.store().versions().scan(range, upTo).spliterator(), false)
+                .filter(version -> version.value().filter(row -> row.length > 0).isPresent());
     }
 
     private static List<NodeRef> ofType(Set<NodeRef> nodes, EntityType type) {
@@ -228,7 +290,7 @@ final class NodeIdentity {
             Map<Integer, Object> converted = rows.convert(values(version));
             var firsts = new ArrayList<byte[]>();
             for (long branch = 0; branch < branches; branch++) {
-                stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(later)))
+                stored(KeyRange.single(new BranchKeys(graph.id(), branch).node(later)), upTo)
                         .reduce((_, older) -> older)
                         .ifPresent(first -> firsts.add(first.value().orElseThrow()));
             }
@@ -257,15 +319,8 @@ final class NodeIdentity {
 
         private void each(Function<BranchKeys, KeyRange> range, Consumer<Version> visit) {
             for (long branch = 0; branch < branches; branch++) {
-                stored(range.apply(new BranchKeys(graph.id(), branch))).forEach(visit);
+                stored(range.apply(new BranchKeys(graph.id(), branch)), upTo).forEach(visit);
             }
-        }
-
-        /** The versions that are not deletions; the newest of each key comes first. */
-        private Stream<Version> stored(KeyRange range) {
-            return StreamSupport.stream(
-                            graph.store().versions().scan(range, upTo).spliterator(), false)
-                    .filter(version -> version.value().filter(row -> row.length > 0).isPresent());
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * @param description without a key, such as {@code a node of Customer}
  * @param nodes one node, with each key that it has had
  * @param types with all their rows
- * @param words the texts by which people know a node of an open graph, whose key is only an id
+ * @param words the values besides its keys by which people have known the node
  * @param notes what the erasure cannot reach, for its report
  */
 public record Subject(

@@ -73,6 +73,18 @@ public final class IndexBackfill {
         return unfilled;
     }
 
+    /** Asks for a backfill if an index is incomplete, in the transaction that makes it so. */
+    public static void request(
+            Transaction tx,
+            GraphContext context,
+            String branch,
+            BranchOverlay state,
+            RowMapper rows) {
+        if (!unfilled(state, rows).isEmpty()) {
+            context.backfills().accept(tx, branch);
+        }
+    }
+
     /**
      * Completes every index of the branch.
      *

@@ -15,6 +15,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The inputs of a large merge of a branch or of one commit. */
 final class BranchMergeInputs extends MergeInputs {
@@ -52,6 +53,11 @@ final class BranchMergeInputs extends MergeInputs {
     @Override
     MergeBase.State base() {
         return source.base();
+    }
+
+    @Override
+    Optional<Predicate<Ref>> inherited() {
+        return source.inherited();
     }
 
     @Override

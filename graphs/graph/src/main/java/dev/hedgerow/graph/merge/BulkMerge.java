@@ -170,8 +170,7 @@ final class BulkMerge {
         var settled = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var checked = new Violations(WriteOutcome.VIOLATIONS_MAX);
         var threeWayMerge =
-                new ThreeWayMerge(
-                        sides.states().schemas(), wanted.request(), settled, wanted.listing());
+                new ThreeWayMerge(sides.states(), wanted.request(), settled, wanted.listing());
         var types = LoadedTypes.of(sides.ours(), sides.rows());
         try (var decisions = new MergeDecisions(sides, threeWayMerge, limits, progress::at);
                 var deletedNodeConflicts =

@@ -61,6 +61,11 @@ final class Conflicts {
      */
     record ConflictRow(MergeConflict conflict, RowVersions row, int property) {}
 
+    /** Whether a branch is merged, and not a single commit. */
+    boolean isOfBranches() {
+        return isOfBranches;
+    }
+
     /** The listed conflicts, ordered by id. */
     List<ConflictRow> listed() {
         return List.copyOf(conflicts.values());

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,6 +103,11 @@ abstract class MergeInputs implements AutoCloseable {
     /** The state with which both are compared. */
     abstract MergeBase.State base();
 
+    /** See {@link MergeSides#inherited}. */
+    Optional<Predicate<Ref>> inherited() {
+        return Optional.empty();
+    }
+
     /** The rows that can differ between theirs and the base. Rows can repeat. */
     abstract void eachChanged(Consumer<Ref> row);
 
@@ -137,7 +143,8 @@ abstract class MergeInputs implements AutoCloseable {
                             base(),
                             ours,
                             theirs(),
-                            new MergeSchemas(graphContext, into, ours, theirs(), rows()));
+                            new MergeSchemas(graphContext, into, ours, theirs(), rows()),
+                            inherited());
         }
         return states;
     }

@@ -7,17 +7,30 @@ import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The three states of a merge, with their schemas. */
+/**
+ * The three states of a merge, with their schemas.
+ *
+ * @param inherited whether both branches have a row from their common history. Only for a
+ *     cherry-pick, whose base is no part of that history.
+ */
 record MergeSides(
-        MergeBase.State base, BranchOverlay ours, BranchOverlay theirs, MergeSchemas schemas) {
+        MergeBase.State base,
+        BranchOverlay ours,
+        BranchOverlay theirs,
+        MergeSchemas schemas,
+        Optional<Predicate<Ref>> inherited) {
     /** The rows with the schema after the merge. */
     RowMapper rows() {
         return schemas.rows();
@@ -38,6 +51,50 @@ record MergeSides(
         return state.get(space -> space.row(ref))
                 .map(entry -> schemas.read(state, ref, entry.value(), to))
                 .orElse(null);
+    }
+
+    /**
+     * Whether the id of an open graph's row, or of an end of it, names another entity on each side.
+     * Equal derived ids mean one entity only while both sides have the identity, or the same unique
+     * values.
+     */
+    boolean collides(RowVersions row) {
+        return rows().of(row.ref()).isOpen()
+                && (isTwoEntities(row)
+                        || (inherited.isPresent()
+                                && row.ref() instanceof Ref.EdgeRef edge
+                                && Stream.of(
+                                                rows().endOf(edge.type(), edge.from(), true),
+                                                rows().endOf(edge.type(), edge.to(), false))
+                                        .map(this::versions)
+                                        .anyMatch(
+                                                end -> end.base() != null && isTwoEntities(end))));
+    }
+
+    private boolean isTwoEntities(RowVersions row) {
+        Ref ref = row.ref();
+        Map<Integer, Object> our = row.ours();
+        Map<Integer, Object> their = row.base() == null ? row.theirs() : row.base();
+        if (our == null
+                || their == null
+                || (row.base() != null && (inherited.isEmpty() || our.equals(their)))
+                || !(rows().hasLostIdentity(ref, our) || rows().hasLostIdentity(ref, their))) {
+            return false;
+        }
+        // ids from the export of another graph look lost, but were never retired
+        Ref retired = rows().retired(OpenRow.of(our).id());
+        TypeRowCodec type = rows().of(ref);
+        return (!our.equals(their) || has(ours, retired) || has(theirs, retired))
+                && type.uniques().stream()
+                        .noneMatch(rule ->
+                                type.unique(rule, ref, our).isPresent()
+                                        && type.unique(rule, ref, our)
+                                                .equals(type.unique(rule, ref, their)))
+                && (row.base() == null || !inherited.orElseThrow().test(ref));
+    }
+
+    static boolean has(BranchOverlay state, Ref ref) {
+        return state.get(space -> space.row(ref)).isPresent();
     }
 
     /** Reports the writes of either side to what the other one has dropped. */

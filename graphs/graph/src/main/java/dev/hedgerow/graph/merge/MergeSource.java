@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Base and theirs of a three-way merge of any size: those of another branch, or the states around
@@ -55,6 +56,11 @@ sealed interface MergeSource {
     BranchOverlay theirs();
 
     MergeBase.State base();
+
+    /** See {@link MergeSides#inherited}. */
+    default Optional<Predicate<Ref>> inherited() {
+        return Optional.empty();
+    }
 
     /**
      * The rows that can differ between base and theirs. Rows can repeat.
@@ -182,6 +188,7 @@ sealed interface MergeSource {
         private final BranchOverlay theirs;
         private final Target target;
         private final SchemaMerge.Result schema;
+        private MergeBase.@Nullable State ancestor;
 
         OfCommit(GraphContext context, MergeRequest request, Target target) {
             this.context = context;
@@ -248,6 +255,35 @@ sealed interface MergeSource {
         @Override
         public MergeBase.State base() {
             return MergeBase.State.of(base);
+        }
+
+        @Override
+        public Optional<Predicate<Ref>> inherited() {
+            return request.source() == Source.CHERRY_PICK
+                    ? Optional.of(this::isInherited)
+                    : Optional.empty();
+        }
+
+        /** Without the merge base, the row is a conflict. */
+        private boolean isInherited(Ref ref) {
+            try {
+                if (ancestor == null) {
+                    ancestor =
+                            MergeBase.find(
+                                            target.now(),
+                                            target.past(),
+                                            context.id(),
+                                            target.ours(),
+                                            base)
+                                    .state();
+                }
+                return ancestor.read(state -> MergeSides.has(state, ref) ? Map.of() : null) != null;
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.HISTORY_GONE) {
+                    throw e;
+                }
+                return false;
+            }
         }
 
         @Override

@@ -55,57 +55,29 @@ public final class Merger {
     }
 
     public MergePreview preview(MergeRequest request, MergePreview.Page listing) {
-        try {
-            return graphContext
-                    .store()
-                    .transact(tx -> preview(tx, request, listing, Optional.empty()));
-        } catch (TooLarge _) {
-            return previewLarge(request, listing);
-        } catch (HedgerowException e) {
-            throwUnlessTooLarge(e);
-            return previewLarge(request, listing);
-        }
-    }
-
-    private MergePreview previewLarge(MergeRequest request, MergePreview.Page listing) {
-        return large.preview(request, listing, () -> new BranchMergeInputs(graphContext, request));
+        return preview(request, listing, Optional.empty());
     }
 
     /**
      * Previews a merge into a state of the target branch, with all changes.
      *
      * @param into a commit of the target branch
-     * @return empty if the merge does not fit into one transaction
      */
-    public Optional<MergePreview> preview(MergeRequest request, CommitTimestamp into) {
-        try {
-            return Optional.of(
-                    graphContext
-                            .store()
-                            .transact(tx -> preview(tx, request, ALL_CHANGES, Optional.of(into))));
-        } catch (TooLarge _) {
-            return previewWholeTypes(request, into);
-        } catch (HedgerowException e) {
-            throwUnlessTooLarge(e);
-            return Optional.empty();
-        }
+    public MergePreview preview(MergeRequest request, CommitTimestamp into) {
+        return preview(request, ALL_CHANGES, Optional.of(into));
     }
 
-    /** A merge that checks or converts whole types takes the large path, also if they are small. */
-    private Optional<MergePreview> previewWholeTypes(MergeRequest request, CommitTimestamp into) {
-        Supplier<MergeInputs> inputs =
-                () -> new BranchMergeInputs(graphContext, request, Optional.of(into));
-        try (var sides = inputs.get()) {
-            MergeSchemas schemas = sides.states().schemas();
-            if (!schemas.readsWholeTypes()
-                    || schemas.scanned().stream().mapToLong(sides.ours()::count).sum() > KEYS_MAX) {
-                return Optional.empty();
-            }
+    private MergePreview preview(
+            MergeRequest request, MergePreview.Page listing, Optional<CommitTimestamp> into) {
+        Supplier<MergeInputs> inputs = () -> new BranchMergeInputs(graphContext, request, into);
+        try {
+            return graphContext.store().transact(tx -> preview(tx, request, listing, into));
+        } catch (TooLarge _) {
+            return large.preview(request, listing, inputs);
+        } catch (HedgerowException e) {
+            throwUnlessTooLarge(e);
+            return large.preview(request, listing, inputs);
         }
-        var first =
-                new MergePreview.Page(Difference.Selection.first(KEYS_MAX), 0, Optional.empty());
-        return Optional.of(large.preview(request, first, inputs))
-                .filter(preview -> preview.changes().size() == preview.counts().total());
     }
 
     private static void throwUnlessTooLarge(HedgerowException e) {
@@ -257,11 +229,13 @@ public final class Merger {
             var schemas =
                     new MergeSchemas(
                             graphContext, into, ours, source.theirs(), source.schema().rows());
-            sides = new MergeSides(source.base(), ours, source.theirs(), schemas);
+            sides =
+                    new MergeSides(
+                            source.base(), ours, source.theirs(), schemas, source.inherited());
             rowMapper = sides.rows();
             changeSet = new ChangeSet(rowMapper.schema());
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
-            threeWayMerge = new ThreeWayMerge(sides.schemas(), request, violations, listing);
+            threeWayMerge = new ThreeWayMerge(sides, request, violations, listing);
             keptEdges = new KeptEdges(sides, threeWayMerge);
         }
 

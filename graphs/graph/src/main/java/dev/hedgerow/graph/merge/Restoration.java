@@ -172,11 +172,18 @@ public final class Restoration {
                 throw new TooLarge();
             }
             MergeRequest merge = merge(request);
+            var sides =
+                    new MergeSides(
+                            MergeBase.State.of(now),
+                            ours,
+                            earlier.rows(),
+                            schemas,
+                            Optional.empty());
             new MergePlan(
-                            new MergeSides(MergeBase.State.of(now), ours, earlier.rows(), schemas),
+                            sides,
                             changeSet,
                             reader,
-                            new ThreeWayMerge(schemas, merge, violations, MergePreview.Page.FIRST),
+                            new ThreeWayMerge(sides, merge, violations, MergePreview.Page.FIRST),
                             graphContext.loads().transactionBytes())
                     .apply(changed);
         }

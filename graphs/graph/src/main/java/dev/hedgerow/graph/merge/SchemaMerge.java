@@ -1,9 +1,11 @@
 package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.index.IndexBackfill;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.migration.ThreeWaySchema;
 import dev.hedgerow.graph.migration.ThreeWaySchema.BothChanged;
+import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -68,6 +70,12 @@ final class SchemaMerge {
                 SchemaVersions.write(tx, graphContext.id(), rows.schema(), merged);
             }
             SchemaMigration.follow(tx, graphContext, into, rows);
+            IndexBackfill.request(
+                    tx,
+                    graphContext,
+                    into.name(),
+                    BranchOverlay.of(graphContext.id(), into, tx),
+                    rows);
         }
     }
 
@@ -265,21 +273,25 @@ final class SchemaMerge {
     }
 
     /**
-     * Checks that the pairs of each declaration still agree with its text. They do not if one side
-     * added an end and the other changed the declaration, or used the interface in a new one.
+     * Checks that the text of the schema compiles, and that the pairs of each declaration still
+     * agree with it. They do not if one side added an end and the other changed the declaration, or
+     * used the interface in a new one.
      */
     private static void checkDeclarations(Schema merged) {
-        boolean agree;
+        List<SchemaStep> steps;
         try {
-            agree =
+            steps =
                     Schemas.evolve(merged, Schemas.parse("merged schema", Schemas.print(merged)))
-                            .steps()
-                            .stream()
-                            .allMatch(SchemaStep.ReorderProperties.class::isInstance);
-        } catch (HedgerowException _) {
-            agree = false;
+                            .steps();
+        } catch (HedgerowException e) {
+            throw new BothChanged(
+                    "have parts that do not fit together",
+                    (e.violations().isEmpty()
+                                    ? e.getMessage()
+                                    : e.violations().getFirst().problem())
+                            + ". Change one of them");
         }
-        if (!agree) {
+        if (!steps.stream().allMatch(SchemaStep.ReorderProperties.class::isInstance)) {
             throw new BothChanged(
                     "changed an edge type with several ends",
                     "apply one schema to both, first to the branch that added an end");

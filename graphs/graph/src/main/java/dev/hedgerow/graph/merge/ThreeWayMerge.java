@@ -10,7 +10,6 @@ import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.merge.value.MergedValue;
 import dev.hedgerow.graph.merge.value.OpenMerge;
-import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.migration.RowConverter;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
@@ -49,7 +48,7 @@ final class ThreeWayMerge {
     /** Stands for the labels of a node where the name of a property is expected. */
     private static final String LABELS = ":labels";
 
-    private final MergeSchemas schemas;
+    private final MergeSides sides;
     private final RowMapper rowMapper;
     private final Schema target;
     private final Violations violations;
@@ -60,14 +59,14 @@ final class ThreeWayMerge {
      * own conflicts.
      */
     ThreeWayMerge(
-            MergeSchemas schemas,
+            MergeSides sides,
             MergeRequest request,
             Violations violations,
             MergePreview.Page listing) {
 
-        this.schemas = schemas;
-        this.rowMapper = schemas.rows();
-        this.target = schemas.target();
+        this.sides = sides;
+        this.rowMapper = sides.rows();
+        this.target = sides.schemas().target();
 
         this.violations = violations;
         this.conflicts = new Conflicts(rowMapper, request, violations, listing);
@@ -117,17 +116,24 @@ final class ThreeWayMerge {
 
     /** Checks a row that the result has. */
     Map<Integer, Object> checked(Ref ref, Map<Integer, Object> row) {
-        return schemas.checked(ref, row, violations);
+        return sides.schemas().checked(ref, row, violations);
     }
 
     private @Nullable Map<Integer, Object> choose(RowVersions row) {
         var base = row.base();
         var ours = row.ours();
         var theirs = row.theirs();
-        if (Objects.equals(theirs, base) || Objects.equals(theirs, ours)) {
+        // two entities can be new and have equal values
+        if (Objects.equals(theirs, base) || (base != null && Objects.equals(theirs, ours))) {
             return ours;
         }
-        if (Objects.equals(ours, base)) {
+        if (sides.collides(row)) {
+            return wholeRow(row, MergeConflict.Kind.ID_COLLISION, collision(row))
+                            instanceof Resolution.Theirs
+                    ? theirs
+                    : ours;
+        }
+        if (Objects.equals(ours, base) || Objects.equals(ours, theirs)) {
             return theirs;
         }
         if (ours == null || theirs == null) {
@@ -135,7 +141,7 @@ final class ThreeWayMerge {
                     ours == null
                             ? "it was deleted here and changed there"
                             : "it was changed here and deleted there";
-            return switch (wholeRow(row, problem)) {
+            return switch (wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)) {
                 case Resolution.Theirs _ -> theirs;
                 case Resolution.Base _ -> base;
                 case null, default -> ours;
@@ -144,6 +150,17 @@ final class ThreeWayMerge {
         return rowMapper.of(row.ref()).isOpen()
                 ? byName(row, ours, theirs)
                 : properties(row, ours, theirs);
+    }
+
+    private String collision(RowVersions row) {
+        return (row.ours() == null || row.ours().equals(row.base())
+                        ? "an end of it is"
+                        : "its id names")
+                + " another entity on each side: both created one from the same values, and these have changed since. "
+                + (conflicts.isOfBranches()
+                        ? "'hedgerow branch unify' keeps both; choose"
+                        : "Choose")
+                + " a side only if they are one entity";
     }
 
     private Map<Integer, Object> properties(
@@ -363,23 +380,26 @@ final class ThreeWayMerge {
      * Whether their version replaces the whole row. Without a resolution, the conflict is recorded.
      */
     boolean settleWhole(RowVersions row, String problem) {
-        return wholeRow(row, problem) instanceof Resolution.Theirs;
+        return wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)
+                instanceof Resolution.Theirs;
     }
 
     /** The choice for a conflict of whole rows; null if there is none. */
-    private Resolution.@Nullable Choice wholeRow(RowVersions row, String problem) {
+    private Resolution.@Nullable Choice wholeRow(
+            RowVersions row, MergeConflict.Kind kind, String problem) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key.toString();
         Resolution.Choice choice =
                 conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
         return switch (choice) {
             case null -> {
-                conflicts.add(id, () -> conflict(row, key, problem));
+                conflicts.add(id, () -> conflict(row, key, kind, problem));
                 yield null;
             }
             case Resolution.Ours _, Resolution.Theirs _ -> choice;
             case Resolution.Base _ -> {
-                if (!Objects.equals(JoinedRow.settled(row.base()), row.base())) {
+                if (kind == MergeConflict.Kind.ID_COLLISION
+                        || !Objects.equals(JoinedRow.settled(row.base()), row.base())) {
                     violations.add(id, "the branches have no common row", "choose ours or theirs");
                     yield null;
                 }
@@ -395,11 +415,12 @@ final class ThreeWayMerge {
         };
     }
 
-    private ConflictRow conflict(RowVersions row, EntityKey key, String problem) {
+    private ConflictRow conflict(
+            RowVersions row, EntityKey key, MergeConflict.Kind kind, String problem) {
         return new ConflictRow(
                 new MergeConflict(
                         key.toString(),
-                        MergeConflict.Kind.DELETED_AND_CHANGED,
+                        kind,
                         key,
                         Optional.empty(),
                         Side.of(

@@ -12,10 +12,12 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -24,6 +26,7 @@ import java.util.stream.IntStream;
  * The shared dependencies of all components of one graph.
  *
  * @param writes is told the branch after each write
+ * @param backfills is told a branch in the transaction that leaves one of its indexes incomplete
  */
 public record GraphContext(
         GraphId id,
@@ -31,7 +34,8 @@ public record GraphContext(
         Environment environment,
         SchemaVersions schemas,
         LoadRequest.Limits loads,
-        Consumer<String> writes) {
+        Consumer<String> writes,
+        BiConsumer<Transaction, String> backfills) {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
         writes.accept(branch);

@@ -149,17 +149,23 @@ public final class RowMapper {
             return Optional.empty();
         }
         OpenRow old = OpenRow.of(before);
+        boolean retires =
+                after == null
+                        ? hasLostIdentity(ref, before)
+                        : old.losesIdentityTo(OpenRow.of(after));
+        return retires ? Optional.of(old.id()) : Optional.empty();
+    }
+
+    /** Whether the id of an open graph's row was derived from other values than the row has. */
+    public boolean hasLostIdentity(Ref ref, Map<Integer, Object> row) {
         List<UUID> ends =
                 ref instanceof EdgeRef edge
                         ? Stream.of(edge.from(), edge.to())
                                 .map(end -> (UUID) Objects.requireNonNull(end.get(0)))
                                 .toList()
                         : List.of();
-        boolean retires =
-                after == null
-                        ? new OpenRow.DerivedIds(schema).isLost(old, ends)
-                        : old.losesIdentityTo(OpenRow.of(after));
-        return retires ? Optional.of(old.id()) : Optional.empty();
+        return row.containsKey(OpenRow.IDENTITY)
+                && new OpenRow.DerivedIds(schema).isLost(OpenRow.of(row), ends);
     }
 
     /** The type of the nodes at one end of the edges. */

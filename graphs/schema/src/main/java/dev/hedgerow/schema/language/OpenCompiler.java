@@ -42,7 +42,7 @@ final class OpenCompiler {
     private final Problems problems;
     private final AnnotationParser marks;
     private final Map<String, LabelRule> rules = new LinkedHashMap<>();
-    private final Set<List<Object>> policies = new HashSet<>();
+    private final Map<List<Object>, LabelRule> bySubject = new HashMap<>();
 
     private boolean isOfNodes;
     private String label = "";
@@ -162,8 +162,7 @@ final class OpenCompiler {
                     mark.name(),
                     "@merge needs one policy",
                     "there are " + String.join(", ", words));
-        } else if (!policies.add(List.of(isOfNodes, label, own))) {
-            problems.report(mark.name(), "the property has a merge policy already", "remove one");
+
         } else {
             add(mark.name(), "", Kind.MERGE_POLICY, own, word.text());
         }
@@ -310,9 +309,14 @@ final class OpenCompiler {
     private void add(Token at, LabelRule rule) {
         OpenValues.problemOfName(rule.name()).ifPresent(problem -> problems.report(at, problem));
         LabelRule other = rules.putIfAbsent(rule.name(), rule);
+        LabelRule rival = bySubject.putIfAbsent(rule.subject(), rule);
         if (other != null) {
             problems.report(
-                    at, "there is already the " + other, "remove one, or choose another name");
+                    at,
+                    "the %s has the name of the %s".formatted(rule, other),
+                    "remove one, or choose another name");
+        } else if (rival != null) {
+            problems.report(at, "the %s excludes the %s".formatted(rule, rival), "remove one");
         } else if (rules.size() == RULES_MAX + 1) {
             problems.report(at, "a schema has at most %,d rules".formatted(RULES_MAX));
         }

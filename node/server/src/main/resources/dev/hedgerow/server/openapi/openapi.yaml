@@ -1985,7 +1985,7 @@ components:
       description: "A claim, or its renewal when the request has a token."
       type: object
       properties:
-        holder: {type: string, maxLength: 255, description: "Names the activity. The same holder can take the lock again."}
+        holder: {type: string, maxLength: 255, description: "Names the activity for people. Only the token proves who holds the lock."}
         leaseMs: {type: integer, minimum: 1, maximum: 3600000, default: 30000}
       additionalProperties: false
     AddSource:

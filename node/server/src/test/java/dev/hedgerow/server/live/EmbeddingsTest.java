@@ -189,6 +189,27 @@ final class EmbeddingsTest {
     }
 
     @Test
+    void checkOfVectorsDoesNotPassBeforeTheyAreComputed() {
+        var check =
+                Map.of("kind", "check", "cypher", "MATCH (n:Note) WHERE size(n.v) > 0 RETURN n.id");
+        ok(server.ask(server.token(), "PUT", G + "/queries/similar", check));
+        ok(server.post(G + "/branches", Map.of("name", "dev")));
+        provider.answer(_ -> new EmbeddingServer.Answer(503, "down"));
+        query("dev", "CREATE (:Note {id: '1', body: 'a'})");
+        String merge =
+                G
+                        + "/reviews/%s/merge"
+                                .formatted(
+                                        server.post(G + "/reviews", Map.of("from", "dev"))
+                                                .text("id"));
+
+        assertThat(server.post(merge, Map.of()).body())
+                .contains("check_failed", "not computed yet");
+        provider.answer(EmbeddingServer::vectors);
+        until(() -> server.post(merge, Map.of()).body().contains("fails similar"));
+    }
+
+    @Test
     void rejectedTextDoesNotHoldUpTheOthers() {
         provider.answer(request ->
                 request.texts().contains("poison")

@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,31 @@ class MergeTest {
         var row = Map.of("type", "A", "data", Map.of("k", key, "u", "same"));
         var written = server.post("/v1/graphs/g/mutate", Map.of("on", branch, "ops", List.of(row)));
         assertThat(written.status()).as(written.body()).isEqualTo(200);
+    }
+
+    @Test
+    void indexOfAMergeIsFilledByAnOperationOfItsCommit() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            var indexed = Map.of("schema", SCHEMA.replace("u:", "b: I32? @index  u:"));
+            server.post("/v1/graphs", Map.of("name", "g", "schema", SCHEMA));
+            server.post("/v1/graphs/g/branches", Map.of("name", "dev"));
+            server.ended(
+                    server.post(
+                                    "/v1/graphs/g/schema/apply",
+                                    Map.of("on", "dev", "schema", indexed.get("schema")))
+                            .json()
+                            .at("/operation/id")
+                            .asString());
+            write(server, "main", "a");
+
+            server.post("/v1/graphs/g/merge", Map.of("from", "dev"));
+
+            assertThat(server.get("/v1/operations").body()).contains("fill-indexes");
+
+            Eventually.holds(() ->
+                    assertThat(server.post("/v1/graphs/g/schema/plan", indexed).json().get("steps"))
+                            .isEmpty());
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
@@ -77,6 +78,109 @@ final class OpenGraphTest {
                     .isEqualTo("{name:Ada}");
             assertThat(server.get(GRAPH + "/nodes/Q/" + key + "?at=dev").status()).isEqualTo(404);
             assertThat(rows(server, "dev", "CALL db.schema.visualization()")).hasSize(1);
+        }
+    }
+
+    @Test
+    void unifyKeepsEntitiesApartWhoseIdsCollide() throws IOException {
+        try (var server = started("CREATE (:Shop)")) {
+            for (String branch : List.of("main", "dev")) {
+                rows(
+                        server,
+                        branch,
+                        "MATCH (s:Shop) MERGE (c:Cart {user: 1}) CREATE (c)-[:HAS]->(:Item {of: '%1$s'}) MERGE (s)-[r:OWES {month: 1}]->(s) SET r.to = '%1$s'"
+                                .formatted(branch));
+                rows(
+                        server,
+                        branch,
+                        "MATCH (c:Cart), ()-[r:OWES]->() REMOVE c:Cart SET c:Order, r.month = 2");
+            }
+            assertThat(server.post(GRAPH + "/merge", Map.of("from", "dev")).body())
+                    .contains("id-collision", "branch unify");
+
+            ok(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")));
+            ok(server.post(GRAPH + "/merge", Map.of("from", "dev")));
+
+            assertThat(
+                            text(
+                                    rows(
+                                            server,
+                                            "main",
+                                            "MATCH (o:Order)-->(i) WITH o, collect(i.of) AS items RETURN items ORDER BY items")))
+                    .isEqualTo("[[[dev]],[[main]]]");
+            assertThat(
+                            text(
+                                    rows(
+                                            server,
+                                            "main",
+                                            "MATCH ()-[r:OWES]->() RETURN r.to ORDER BY r.to")))
+                    .isEqualTo("[[dev],[main]]");
+        }
+    }
+
+    @Test
+    void unifiedDuplicateThatHasLostItsIdentityIsNoCollision() throws IOException {
+        try (var server = started(UNIQUE)) {
+            rows(server, "main", "CREATE (:P {mail: 'a', ours: 1})");
+            rows(server, "main", "MATCH (p:P) SET p.mail = 'b'");
+            rows(server, "dev", "CREATE (:P {mail: 'b', theirs: 1})");
+
+            ok(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")));
+            ok(server.post(GRAPH + "/merge", Map.of("from", "dev")));
+
+            assertThat(text(rows(server, "main", "MATCH (p:P) RETURN p.ours, p.theirs")))
+                    .isEqualTo("[[1,1]]");
+        }
+    }
+
+    /** More than one transaction holds. */
+    @Test
+    void checksRunOnAMergeOfManyVectors() throws IOException {
+        try (var server = started()) {
+            for (int i = 0; i < 14; i++) {
+                rows(
+                        server,
+                        "dev",
+                        "WITH [j IN range(1, 1536) | j / 7.0] AS e UNWIND range(1, 100) AS i CREATE (:M {uses: 0, e: e})");
+            }
+            Map.of("passes", "m.uses < 0", "fails", "m.uses = 0", "breaks", "1 / m.uses = 1")
+                    .forEach((name, test) ->
+                            ok(
+                                    server.ask(
+                                            server.token(),
+                                            "PUT",
+                                            GRAPH + "/queries/" + name,
+                                            Map.of(
+                                                    "kind",
+                                                    "check",
+                                                    "cypher",
+                                                    "MATCH (m:M) WHERE %s RETURN m.uses"
+                                                            .formatted(test)))));
+
+            String review =
+                    GRAPH
+                            + "/reviews/"
+                            + server.post(GRAPH + "/reviews", Map.of("from", "dev")).text("id");
+
+            JsonNode effect = ok(server.get(review)).get("effect");
+            assertThat(text(effect.get("failedChecks"))).isEqualTo("[breaks,fails]");
+            assertThat(effect.get("checksNotRun").propertyNames()).containsExactly("breaks");
+            assertThat(server.post(review + "/merge", Map.of()).body())
+                    .contains("fails fails and is not checked by breaks", "by zero");
+            ok(
+                    server.ask(
+                            server.token(),
+                            "PUT",
+                            "/v1/tiers/standard",
+                            Map.of("queryBytes", 40 << 20)));
+            Eventually.holds(() -> {
+                // a new commit, because the result before is cached
+                rows(server, "main", "CREATE (:Other)");
+                assertThat(server.post(review + "/merge", Map.of()).body())
+                        .contains(
+                                "breaks, fails, passes, which could not run",
+                                "does not fit into memory");
+            });
         }
     }
 

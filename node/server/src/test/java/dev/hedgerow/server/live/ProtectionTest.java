@@ -135,6 +135,64 @@ class ProtectionTest {
     }
 
     @Test
+    void searchIndexOfACheckIsOnlyChangedByAnAdministrator() {
+        String properties =
+                "price: I64?  cost: I64?  note: String? @index(text%s)  other: String? %s";
+        apply(admin, "main", properties.formatted("", ""));
+        save(
+                admin,
+                "main",
+                "no-secrets",
+                "check",
+                "CALL hedgerow.search.text({labels: ['P'], properties: ['note']}, 'secrets') YIELD entity RETURN entity");
+        ok(ask(author, "POST", "/branches", Map.of("name", "agent/b")));
+
+        apply(author, "agent/b", properties.formatted("", "@index(text)"));
+        assertThat(effect(open(author, "agent/b")).get("changedChecks")).isEmpty();
+        apply(author, "agent/b", properties.formatted(", analyzer: \"keyword\"", ""));
+
+        String review = open(author, "agent/b");
+        assertThat(
+                        merge(
+                                        reviewer,
+                                        review,
+                                        Map.of(
+                                                "ifFrom",
+                                                effect(review).get("fromCommit").asString()))
+                                .body())
+                .contains("forbidden", "no-secrets");
+    }
+
+    @Test
+    void lockIsNotTakenByTheNameOfItsHolder() {
+        var holder = Map.of("holder", "rebuild");
+        ok(ask(admin, "POST", "/lock", holder));
+
+        assertThat(ask(admin, "POST", "/lock", holder).code()).isEqualTo("locked");
+    }
+
+    @Test
+    void tokenForMainCannotAffectAllBranches() {
+        String token =
+                token(Map.of("name", "publisher", "right", "administer", "branches", "main"));
+
+        assertThat(
+                        List.of(
+                                ask(
+                                        token,
+                                        "POST",
+                                        "/erase",
+                                        Map.of("type", "P", "key", List.of("tea"))),
+                                ask(token, "POST", "/compact", Map.of()),
+                                ask(token, "POST", "/hibernate", Map.of()),
+                                server.ask(token, "DELETE", SHOP + "/schedules/nightly", null),
+                                server.ask(token, "DELETE", SHOP, null),
+                                server.ask(token, "DELETE", SHOP + "?purge=true", null)))
+                .extracting(Answer::code)
+                .containsOnly("forbidden");
+    }
+
+    @Test
     void commitsAfterTheReviewAreOnlyMergedByOneWhoNamesThem() {
         price(author, BRANCH, 5);
         String review = open(author, BRANCH);

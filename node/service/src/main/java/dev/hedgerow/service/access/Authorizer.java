@@ -235,10 +235,19 @@ public final class Authorizer {
         return graph;
     }
 
-    /** What removes data from every branch needs the right to administer, and all branches. */
-    public void checkErasure(Principal principal, String what) {
+    /**
+     * What affects every branch, such as an erasure, needs the right to administer, and all
+     * branches.
+     */
+    public void checkAllBranches(Principal principal, String what) {
         check(principal, AccessLevel.ADMINISTER, what);
-        checkBranch(principal, what, Branch.MAIN);
+        if (principal.scope().branches().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may not %s: that affects all branches, and it is restricted to %s"
+                            .formatted(principal.actor(), what, principal.scope().restriction()),
+                    Map.of("actor", principal.actor(), "needs", "a token for all branches"));
+        }
     }
 
     /** Fails with LIMIT_EXCEEDED if the caller's tenant has used its disk space. */

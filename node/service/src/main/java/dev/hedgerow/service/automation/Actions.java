@@ -78,7 +78,7 @@ public final class Actions {
                 compact,
                 (principal, graph, branch) -> {
                     requireMain("compact", branch);
-                    authorizer.checkErasure(principal, "compact a graph");
+                    authorizer.checkAllBranches(principal, "compact a graph");
                     return new CompactGraph.Request(
                             authorizer
                                     .branch(principal, "compact a graph", graph, branch)

@@ -113,7 +113,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
                         AccessLevel.READ,
                         Principal.Scope.TENANT);
         MaterializationLocks locks = queries.locks();
-        LockClaim claim = locks.acquire(graph.id(), steps.id().value(), MaterializationLocks.LEASE);
+        LockClaim claim = locks.acquire(graph.id(), steps.id(), MaterializationLocks.LEASE);
         try (var _ = locks.hold(claim, MaterializationLocks.LEASE)) {
             Release.Version version = checked(reader, graph, branch, commit, "");
             return steps.commit(
@@ -156,17 +156,15 @@ public final class Promotions implements OperationType<Promotions.Request> {
                                 commit,
                                 parts.environment().clock().deadline(PREPARATION));
         var _ = queries.awaitVectors(graph, version.view(), PREPARATION, false);
-        List<String> failed =
-                checks.failed(
+        Checks.Result result =
+                checks.run(
                         principal,
                         graph,
-                        Optional.of(
-                                queries.versions(
-                                        graph, version.view(), version.view(), PREPARATION)),
+                        queries.versions(graph, version.view(), version.view(), PREPARATION),
                         saved(graph, branch));
         checks.requirePassed(
                 principal,
-                failed,
+                result,
                 reason,
                 "The commit " + version.commit(),
                 "promote it with a reason");

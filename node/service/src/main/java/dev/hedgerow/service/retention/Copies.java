@@ -84,7 +84,7 @@ public final class Copies {
                 "texts",
                 (_, _) ->
                         Stream.of(
-                                "other values that people have typed into messages, reviews or saved queries"));
+                                "names of branches and tags, saved queries, schemas, and other values that people have typed into messages or reviews"));
         sources.put(
                 "outside",
                 (_, _) -> Stream.of("source files, exports, and readers of the change feed"));

@@ -24,9 +24,9 @@ import dev.hedgerow.query.Queries;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.job.ApplySchemaToGraphs;
+import dev.hedgerow.service.job.RemoveGraph;
 import dev.hedgerow.service.retention.ErasureReport.Copy;
-import dev.hedgerow.service.review.ReviewEraser;
-import dev.hedgerow.service.review.ReviewStore;
+import dev.hedgerow.service.review.TextEraser;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -40,6 +40,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -198,7 +199,7 @@ public final class Erase implements OperationType<Erase.Request> {
         boolean isWhole = request.erasure().isEmpty();
         String actor = steps.origin().actor();
         removed.put(
-                "review versions",
+                "review and release versions",
                 step(
                         steps,
                         "reviews",
@@ -211,10 +212,10 @@ public final class Erase implements OperationType<Erase.Request> {
                         "operations",
                         Long.class,
                         () ->
-                                (long)
-                                        operations.erase(
-                                                each -> quotesRows(each, entry.tenant(), graph),
-                                                settle(steps))));
+                                eraseOperations(
+                                        entry,
+                                        isWhole ? _ -> true : erasure.mentions().texts(),
+                                        settle(steps))));
         if (!isWhole) {
             CommitTimestamp upTo = settle(steps);
             removed.putAll(
@@ -250,13 +251,28 @@ public final class Erase implements OperationType<Erase.Request> {
 
     private long eraseMentions(
             GraphId graph, boolean isWhole, Erasure erasure, CommitTimestamp upTo) {
-        var reviews = new ReviewEraser(store, graph, upTo);
+        var reviews = new TextEraser(store, graph, upTo);
         if (isWhole) {
             return reviews.eraseAll();
         }
         Erasure.Mentions mentions = erasure.mentions();
         SourceStore.redact(store, graph, mentions.texts(), upTo);
         return reviews.erase(mentions);
+    }
+
+    /** Requests and results have free text, such as the expression of a conversion. */
+    private long eraseOperations(
+            CatalogEntry graph, Predicate<String> isErased, CommitTimestamp upTo) {
+        return operations.erase(
+                each ->
+                        quotesRows(each, graph.tenant(), graph.id())
+                                || (!List.of(KIND, RemoveGraph.KIND).contains(each.kind())
+                                        && each.targets()
+                                                .contains(
+                                                        Target.shared("graph", graph.id().value()))
+                                        && isErased.test(
+                                                each.work().request() + each.output().orElse(""))),
+                upTo);
     }
 
     private void check(Erasure erasure, Steps steps) {
@@ -322,7 +338,7 @@ public final class Erase implements OperationType<Erase.Request> {
     }
 
     private List<String> purge(GraphId graph, boolean isWhole, Steps steps) {
-        var ranges = new ArrayList<>(ReviewStore.keys(graph));
+        var ranges = new ArrayList<>(TextEraser.keys(graph));
         ranges.add(Operations.keys());
         ranges.add(Moves.keys());
         ranges.addAll(SourceStore.erase(store, graph, isWhole, settle(steps)));

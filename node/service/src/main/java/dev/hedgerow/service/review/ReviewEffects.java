@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
@@ -17,13 +18,13 @@ import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.schema.Schema;
-import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.MergeUseCases.Effect;
 import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -33,7 +34,7 @@ import java.util.function.Supplier;
 public final class ReviewEffects {
     private static final int KEPT_MAX = 1_000;
 
-    /** Of a merge that is too large for memory, only the changes of saved queries are listed. */
+    /** Without a check to run, only the changes of saved queries are listed. */
     private static final MergePreview.Page QUERIES =
             new MergePreview.Page(
                     new Difference.Selection(
@@ -82,10 +83,7 @@ public final class ReviewEffects {
             }
             Effect effect;
             try {
-                effect =
-                        queries.withMemory(
-                                principal.account(),
-                                account -> account.bind(() -> compute(principal, graph, merge)));
+                effect = compute(principal, graph, merge, into);
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.WRONG_STATE && e.failure() != Failure.HISTORY_GONE) {
                     throw e;
@@ -94,7 +92,9 @@ public final class ReviewEffects {
                 // them
                 effect = refused(from, into, e);
             }
-            kept.put(key, new Kept(merge, effect));
+            if (!effect.checks().awaitsVectors()) {
+                kept.put(key, new Kept(merge, effect));
+            }
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -121,26 +121,72 @@ public final class ReviewEffects {
         }
     }
 
-    private Effect compute(Principal principal, Graph graph, MergeRequest merge) {
-        Optional<Comparison.Versions> versions = versions(graph, merge);
-        MergePreview preview =
-                versions.flatMap(Comparison.Versions::merge)
-                        .orElseGet(() -> graph.previewMerge(merge, QUERIES));
-        List<SchemaStep> schema = preview.schemaSteps();
-        List<SavedQuery> queriesOfGraph =
-                GraphQueries.all(graph, new ViewAddress.Head(merge.into()), preview.into());
+    private Effect compute(
+            Principal principal, Graph graph, MergeRequest merge, CommitTimestamp into) {
+        String reason = "It was added while the merge was computed: try again";
+        if (!Checks.checks(GraphQueries.all(graph, new ViewAddress.Head(merge.into()), into))
+                .isEmpty()) {
+            try {
+                return charged(
+                        principal,
+                        () -> {
+                            var timeout = QueryRequest.Limits.INTERACTIVE.timeout();
+                            Comparison.Versions versions =
+                                    queries.versions(graph, Optional.empty(), merge, timeout);
+                            return effect(
+                                    principal,
+                                    graph,
+                                    merge,
+                                    versions.merge().orElseThrow(),
+                                    all -> checks.run(principal, graph, versions, all));
+                        });
+            } catch (HedgerowException e) {
+                if (e.failure() != Failure.LIMIT_EXCEEDED) {
+                    throw e;
+                }
+                reason = "The result of the merge does not fit into memory. " + e.getMessage();
+            }
+        }
+        String why = reason;
+        return charged(
+                principal,
+                () ->
+                        effect(
+                                principal,
+                                graph,
+                                merge,
+                                graph.previewMerge(merge, QUERIES),
+                                all -> Checks.Result.notRun(all, why)));
+    }
+
+    private Effect charged(Principal principal, Supplier<Effect> work) {
+        return queries.withMemory(principal.account(), account -> account.bind(work));
+    }
+
+    private Effect effect(
+            Principal principal,
+            Graph graph,
+            MergeRequest merge,
+            MergePreview preview,
+            Function<List<SavedQuery>, Checks.Result> check) {
+        Schema before;
+        List<SavedQuery> all;
+        try (GraphView view = graph.view(new ViewAddress.Head(merge.into()), preview.into())) {
+            before = view.schema();
+            all = GraphQueries.all(view);
+        }
         return new Effect(
                 preview.from(),
                 preview.into(),
                 preview.counts(),
                 preview.inConflict(),
                 preview.violations(),
-                checks.failed(principal, graph, versions, queriesOfGraph),
-                Checks.changed(preview, queriesOfGraph),
-                schema,
-                versions.filter(_ -> !schema.isEmpty())
-                        .map(each -> broken(principal, each, queriesOfGraph))
-                        .orElse(List.of()));
+                check.apply(all),
+                Checks.changed(preview, before, all),
+                preview.schemaSteps(),
+                preview.schemaSteps().isEmpty()
+                        ? List.of()
+                        : broken(principal, before, preview.schema(), all));
     }
 
     /** The schemas cannot be merged or the merge base is gone, so nothing else can be computed. */
@@ -153,7 +199,7 @@ public final class ReviewEffects {
                 Counts.NONE,
                 0,
                 List.of(new Violation(place, String.valueOf(reason.getMessage()))),
-                List.of(),
+                Checks.Result.PASSED,
                 List.of(),
                 List.of(),
                 List.of());
@@ -161,34 +207,15 @@ public final class ReviewEffects {
 
     /** The queries that work before the merge, and not after it. */
     private List<String> broken(
-            Principal principal, Comparison.Versions versions, List<SavedQuery> all) {
+            Principal principal, Schema before, Schema after, List<SavedQuery> all) {
         return queries
                 .admit(
                         principal.account(),
                         QueryRequest.Limits.INTERACTIVE.timeout(),
-                        account ->
-                                GraphQueries.broken(
-                                        queries,
-                                        all,
-                                        versions.from().schema(),
-                                        versions.to().schema(),
-                                        account))
+                        account -> GraphQueries.broken(queries, all, before, after, account))
                 .stream()
                 .map(Violation::place)
                 .toList();
-    }
-
-    /** Empty for a merge or a graph that does not fit into memory, so that no check can run. */
-    private Optional<Comparison.Versions> versions(Graph graph, MergeRequest merge) {
-        try {
-            var timeout = QueryRequest.Limits.INTERACTIVE.timeout();
-            return Optional.of(queries.versions(graph, Optional.empty(), merge, timeout));
-        } catch (HedgerowException e) {
-            if (e.failure() == Failure.LIMIT_EXCEEDED) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     /** The request that runs a query of a graph at the expense of the caller. */

@@ -23,7 +23,6 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,9 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The rows of reviews and their decisions. The caller has checked the access to the graph. */
 public final class ReviewStore {
@@ -46,7 +43,7 @@ public final class ReviewStore {
     private static final int DIGEST_BYTES = 12;
 
     /** The positions of the free texts in the row of a review. */
-    private static final List<Integer> TEXTS = List.of(2, 10, 13, 14);
+    static final List<Integer> TEXTS = List.of(2, 10, 13, 14);
 
     private ReviewStore() {}
 
@@ -282,19 +279,6 @@ public final class ReviewStore {
         return Stream.of("review", "open-review", "review-decision")
                 .map(kind -> KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value())))
                 .toList();
-    }
-
-    /** A stored review without the matching texts; empty if it has none. */
-    static Optional<byte[]> redacted(byte[] stored, Predicate<String> isErased) {
-        Tuple row = Tuple.decode(stored);
-        var fields = new ArrayList<@Nullable Object>(row.elements());
-        for (int field : TEXTS) {
-            if (row.get(field) instanceof String text && isErased.test(text)) {
-                fields.set(field, "[erased]");
-            }
-        }
-        byte[] next = Tuple.ofAll(fields).encode();
-        return Arrays.equals(next, stored) ? Optional.empty() : Optional.of(next);
     }
 
     /** The reviews of a graph and their decisions, for its dump. */

@@ -19,6 +19,7 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
@@ -37,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows that resolve the duplicates of a merge, as a commit on the merged branch: its node takes
  * the id of the target branch's node, with its labels, properties and relationships. Afterwards
- * both branches have created one entity, and the merge joins it name by name.
+ * both branches have created one entity, and the merge joins it name by name. An entity whose id
+ * collides gets a random one, so that the merge keeps both.
  */
 public final class Unification {
     /** No further duplicate is taken once so many relationships move. */
@@ -48,6 +50,7 @@ public final class Unification {
     private final GraphView view;
     private final CommitTimestamp head;
     private final EdgeType relationships;
+    private final Ids ids;
 
     /** The new id of each node that moves. */
     private final Map<Object, UUID> moved = new HashMap<>();
@@ -60,7 +63,8 @@ public final class Unification {
     private final Map<EntityKey, Edge> edges = new LinkedHashMap<>();
     private final List<Row> rows = new ArrayList<>();
 
-    private Unification(GraphView view, CommitTimestamp head) {
+    private Unification(GraphView view, CommitTimestamp head, Ids ids) {
+        this.ids = ids;
         this.head = head;
         this.view = view;
         this.relationships = view.schema().edges().getFirst();
@@ -72,13 +76,17 @@ public final class Unification {
      * @param request of the merged branch; its rows are ignored
      * @return without counts if there are none
      */
-    public static WriteOutcome.Committed commit(Graph graph, String into, WriteRequest request) {
+    public static WriteOutcome.Committed commit(
+            Graph graph, String into, WriteRequest request, Ids ids) {
         String act = "unify with " + into;
         return request.idempotencyKey()
                 .flatMap(key -> graph.replay(key, request.branch(), act))
                 .orElseGet(() -> {
                     Unification found =
-                            of(graph, MergeRequest.of(request.branch(), into, request.actor()));
+                            of(
+                                    graph,
+                                    MergeRequest.of(request.branch(), into, request.actor()),
+                                    ids);
                     var reads =
                             new Statement.ReadSet(
                                     found.head, Set.of(), List.of(), List.of(), List.of());
@@ -104,7 +112,7 @@ public final class Unification {
      * @throws HedgerowException INVALID_REQUEST for a graph with a schema; MERGE_CONFLICT if only
      *     duplicates remain whose nodes are not new
      */
-    private static Unification of(Graph graph, MergeRequest merge) {
+    private static Unification of(Graph graph, MergeRequest merge, Ids ids) {
         if (!graph.schema(merge.from()).isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -123,7 +131,7 @@ public final class Unification {
                                     after));
             try (GraphView view = graph.view(new ViewAddress.AtCommit(preview.from()));
                     GraphView target = graph.view(new ViewAddress.AtCommit(preview.into()))) {
-                var found = new Unification(view, preview.from());
+                var found = new Unification(view, preview.from(), ids);
                 found.move(preview.conflicts(), target);
                 refused = refused.or(() -> found.refused);
                 if (!found.rows.isEmpty()
@@ -142,8 +150,16 @@ public final class Unification {
     }
 
     private void move(List<MergeConflict> conflicts, GraphView target) {
+        var colliding = new ArrayList<Edge>();
         for (MergeConflict each : conflicts) {
-            if (each.kind() == MergeConflict.Kind.DUPLICATE
+            if (each.kind() == MergeConflict.Kind.ID_COLLISION) {
+                if (each.theirs().value() instanceof Edge edge) {
+                    colliding.add(edge);
+                } else if (each.theirs().value() instanceof Node node
+                        && edges.size() < RELATIONSHIPS_MAX) {
+                    move(node, ids.uuid(), List.of());
+                }
+            } else if (each.kind() == MergeConflict.Kind.DUPLICATE
                     && edges.size() < RELATIONSHIPS_MAX
                     && each.ours().value() instanceof Node ours
                     && each.theirs().value() instanceof Node theirs) {
@@ -151,22 +167,45 @@ public final class Unification {
                 if (view.node(ours.entity()).or(() -> target.node(theirs.entity())).isPresent()) {
                     refused = each.row().map(OpenRow::caption);
                 } else {
-                    move(theirs, OpenRow.of(ours.values()));
+                    OpenRow our = OpenRow.of(ours.values());
+                    move(theirs, our.id(), our.identity());
                 }
+            }
+        }
+        for (Edge edge : colliding) {
+            // one that moves with a node gets another id anyway
+            if (!edges.containsKey(edge.entity())) {
+                var values = new LinkedHashMap<>(edge.properties());
+                values.keySet().retainAll(List.of("type", "id"));
+                rows.add(
+                        edge(
+                                RowOperation.DELETE,
+                                edge.from().getFirst(),
+                                edge.to().getFirst(),
+                                values));
+                values.putAll(edge.properties());
+                values.remove("identity");
+                values.put("id", ids.uuid());
+                rows.add(
+                        edge(
+                                RowOperation.INSERT,
+                                edge.from().getFirst(),
+                                edge.to().getFirst(),
+                                values));
             }
         }
         moveRelationships();
     }
 
-    private void move(Node node, OpenRow target) {
+    private void move(Node node, UUID target, List<String> identity) {
         OpenRow own = OpenRow.of(node.values());
-        if (Stream.of(own.id(), target.id())
+        if (Stream.of(own.id(), target)
                 .anyMatch(id -> moved.containsKey(id) || targets.contains(id))) {
             return;
         }
-        moved.put(own.id(), target.id());
-        targets.add(target.id());
-        var after = new OpenRow(target.id(), own.labels(), target.identity(), own.properties());
+        moved.put(own.id(), target);
+        targets.add(target);
+        var after = new OpenRow(target, own.labels(), identity, own.properties());
         rows.add(node(RowOperation.DELETE, OpenRow.NODE, Map.of("id", own.id())));
         rows.add(
                 node(
@@ -198,17 +237,24 @@ public final class Unification {
             if (!identities.add(List.of(ends, OpenRow.of(edge.values()).identityText()))) {
                 values.remove("identity");
             }
-            rows.add(
-                    new Row.EdgeRow(
-                            PLACE,
-                            RowOperation.INSERT,
-                            OpenRow.RELATIONSHIP,
-                            Optional.empty(),
-                            List.of(ends.getFirst().toString()),
-                            List.of(ends.getLast().toString()),
-                            Optional.empty(),
-                            json(values)));
+            rows.add(edge(RowOperation.INSERT, ends.getFirst(), ends.getLast(), values));
         }
+    }
+
+    private static Row edge(
+            RowOperation op,
+            Object from,
+            Object to,
+            Map<String, ? extends @Nullable Object> values) {
+        return new Row.EdgeRow(
+                PLACE,
+                op,
+                OpenRow.RELATIONSHIP,
+                Optional.empty(),
+                List.of(from.toString()),
+                List.of(to.toString()),
+                Optional.empty(),
+                json(values));
     }
 
     private static Row node(

@@ -25,6 +25,7 @@ import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.ReviewUseCases;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.review.Checks;
 import dev.hedgerow.service.review.GraphQueries;
 import dev.hedgerow.service.source.SourceStore.Checkpoint;
 import dev.hedgerow.service.source.SourceStore.Definition;
@@ -373,17 +374,17 @@ public final class Rebuild {
             at = view.address();
         }
         var _ = queries.awaitVectors(graph, at, CHECK_TIMEOUT, false);
-        List<String> failed =
+        Checks.Result result =
                 operation
                         .checks()
-                        .failed(
+                        .run(
                                 principal,
                                 graph,
-                                Optional.of(queries.versions(graph, at, at, CHECK_TIMEOUT)),
+                                queries.versions(graph, at, at, CHECK_TIMEOUT),
                                 checks);
         // without a difference, readers have that state already
-        if (!failed.isEmpty() && graph.missingCommits(Branch.MAIN, branch) > 0) {
-            String sentence = "The snapshot of the source fails " + String.join(", ", failed);
+        if (!result.failed().isEmpty() && graph.missingCommits(Branch.MAIN, branch) > 0) {
+            String sentence = "The snapshot of the source " + result.verdict();
             String advice =
                     "Correct the source or the check. The next attempt replaces this review.";
             String review =

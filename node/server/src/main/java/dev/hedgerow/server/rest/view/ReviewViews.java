@@ -51,7 +51,8 @@ public final class ReviewViews {
                 GraphViews.counts(effect.counts()),
                 effect.conflicts(),
                 effect.violations(),
-                effect.failedChecks(),
+                effect.checks().failed(),
+                effect.checks().notRun(),
                 effect.changedChecks(),
                 details.objection(),
                 effect.schema().stream()

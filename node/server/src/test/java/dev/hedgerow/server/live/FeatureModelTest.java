@@ -1,0 +1,307 @@
+package dev.hedgerow.server.live;
+
+import static dev.hedgerow.server.live.GraphTour.SHOP;
+import static dev.hedgerow.server.live.GraphTour.done;
+import static dev.hedgerow.server.live.GraphTour.ok;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.server.live.LiveServer.Answer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs the features in random order on one graph in two cells, with the same Cypher for a typed and
+ * an open graph. The model has the people of main, of its release and of each tag.
+ */
+@Timeout(600)
+final class FeatureModelTest {
+    private static final String SCHEMA =
+            "node P { k: String @key  mail: String @unique  name: String  v: I64 }\nedge Knows: P -> P";
+    private static final String PEOPLE =
+            "MATCH (p:P) RETURN p.k, p.mail, p.name, p.v, COUNT { (p)-[:Knows]->(p) }";
+
+    @TempDir private Path folder;
+    private final long seed = Seeds.next();
+    private final Random random = new Random(seed);
+    private final List<String> story = new ArrayList<>();
+    private final Map<String, Map<String, Person>> tags = new TreeMap<>();
+
+    /** The key for erasures, and then every mail and name, of all who have not been erased. */
+    private final Map<String, List<String>> known = new TreeMap<>();
+
+    private Map<String, Person> main = new TreeMap<>();
+
+    /** The same map as main while readers follow it. */
+    private Map<String, Person> released = main;
+
+    private LiveServer server;
+    private boolean isOpen;
+    private int serial;
+
+    private record Person(String mail, String name, int v) {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void featuresAgreeWithTheModel(boolean open) throws IOException {
+        isOpen = open;
+        try (var fleet = new LiveFleet(folder, "east")) {
+            server = fleet.control();
+            create();
+            var steps =
+                    new ArrayList<Runnable>(
+                            List.of(
+                                    this::review,
+                                    this::review,
+                                    this::pick,
+                                    () -> promote(mention()),
+                                    this::follow,
+                                    () -> tag(mention()),
+                                    this::erase,
+                                    this::erase,
+                                    this::hibernate,
+                                    this::restoreBackup,
+                                    () -> move(fleet)));
+            for (int round = 0; round < Scale.of(10, 1); round++) {
+                Collections.shuffle(steps, random);
+                for (Runnable step : steps) {
+                    write("main", main);
+                    write("main", main);
+                    step.run();
+                    check(SHOP);
+                }
+            }
+            promote(mention());
+            done(server, server.delete(SHOP + "?purge=true"));
+            known.values().forEach(this::assertInNoFile);
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError("seed %d%n%s".formatted(seed, String.join("\n", story)), e);
+        }
+    }
+
+    private void create() {
+        ok(
+                server.post(
+                        "/v1/graphs",
+                        isOpen
+                                ? Map.of("name", "shop")
+                                : Map.of("name", "shop", "schema", SCHEMA)));
+        run("main", "CREATE CONSTRAINT IF NOT EXISTS FOR (p:P) REQUIRE p.mail IS UNIQUE");
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        SHOP + "/queries/positive",
+                        Map.of("kind", "check", "cypher", "MATCH (p:P) WHERE p.v < 0 RETURN p")));
+    }
+
+    private Answer post(String path, Map<String, ?> body) {
+        story.add(path + " " + body);
+        return server.post(SHOP + path, body);
+    }
+
+    private JsonNode run(String branch, String cypher) {
+        return ok(post("/query", Map.of("at", branch, "cypher", cypher))).json();
+    }
+
+    /** Incompressible, so that a search of the files finds it. */
+    private String word() {
+        return "w" + Long.toUnsignedString(random.nextLong() | Long.MIN_VALUE, 36);
+    }
+
+    private <T> T oneOf(Map<T, ?> map) {
+        return List.copyOf(map.keySet()).get(random.nextInt(map.size()));
+    }
+
+    /** A free text that names somebody, perhaps by a former name. */
+    private String mention() {
+        List<String> words = known.get(oneOf(known));
+        return "about " + Objects.requireNonNull(words).get(random.nextInt(1, words.size()));
+    }
+
+    /** Creates, renames, counts or deletes a person. Returns the commit. */
+    private String write(String branch, Map<String, Person> people) {
+        int choice = people.size() < 3 ? 0 : random.nextInt(5);
+        String k = choice < 2 ? "p" + serial++ : oneOf(people);
+        var next = new Person(word(), word(), serial++);
+        String match = "MATCH (p:P {k: '%s'}) ".formatted(k);
+        if (choice == 4) {
+            people.remove(k);
+            return run(branch, match + "DETACH DELETE p").get("commit").asString();
+        }
+        String values =
+                "{k: '%s', mail: '%s', name: '%s', v: %d}"
+                        .formatted(k, next.mail(), next.name(), next.v());
+        JsonNode written =
+                run(
+                        branch,
+                        (choice < 2
+                                        ? "MERGE (p:P %s) MERGE (p)-[:Knows]->(p)".formatted(values)
+                                        : match + "SET p += " + values)
+                                + " RETURN elementId(p)");
+        String key = isOpen ? written.at("/rows/0/0").asString() : k;
+        known.computeIfAbsent(k, _ -> new ArrayList<>(List.of(key)))
+                .addAll(List.of(next.mail(), next.name()));
+        people.put(k, next);
+        return written.get("commit").asString();
+    }
+
+    /** Both branches write, and the review is merged unless it fails the check. */
+    private void review() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var base = new TreeMap<>(main);
+        var theirs = new TreeMap<>(main);
+        write(branch, theirs);
+        write(branch, theirs);
+        write("main", main);
+        var changed = new TreeSet<>(base.keySet());
+        changed.addAll(theirs.keySet());
+        changed.removeIf(k -> Objects.equals(base.get(k), theirs.get(k)));
+        boolean conflicts =
+                changed.stream()
+                        .anyMatch(k ->
+                                !Objects.equals(main.get(k), base.get(k))
+                                        && !Objects.equals(main.get(k), theirs.get(k)));
+        boolean fails = random.nextInt(4) == 0;
+        run(branch, "CREATE (:P {k: 'x', mail: 'x', name: 'x', v: -1})");
+        if (!fails) {
+            run(branch, "MATCH (p:P {k: 'x'}) DELETE p");
+        }
+        String review = ok(post("/reviews", Map.of("from", branch, "title", mention()))).text("id");
+        Answer merged = post("/reviews/" + review + "/merge", Map.of());
+        if (conflicts || fails) {
+            assertThat(merged.code()).isEqualTo(conflicts ? "merge_conflict" : "check_failed");
+        } else {
+            ok(merged);
+            changed.forEach(k -> main.compute(k, (_, _) -> theirs.get(k)));
+        }
+        ok(server.delete(SHOP + "/branches/" + branch));
+    }
+
+    /** Picks a commit of another branch, and perhaps reverts that. */
+    private void pick() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var theirs = new TreeMap<>(main);
+        String picked =
+                ok(post("/cherry-pick", Map.of("commit", write(branch, theirs)))).text("commit");
+        if (random.nextBoolean()) {
+            ok(post("/revert", Map.of("commit", picked)));
+        } else {
+            main.clear();
+            main.putAll(theirs);
+        }
+    }
+
+    private void promote(String reason) {
+        ok(post("/release", Map.of("action", "promote", "reason", reason)));
+        released = new TreeMap<>(main);
+    }
+
+    private void follow() {
+        ok(post("/release", Map.of("action", "follow")));
+        released = main;
+    }
+
+    private void tag(String message) {
+        String name = "t" + serial++;
+        ok(post("/tags", Map.of("name", name, "at", head(SHOP), "message", message)));
+        tags.put(name, new TreeMap<>(main));
+    }
+
+    private void erase() {
+        String k = oneOf(known);
+        List<String> words = Objects.requireNonNull(known.remove(k));
+        tag("about " + words.get(1));
+        promote("about " + words.get(2));
+        if (random.nextBoolean() && main.remove(k) != null) {
+            run("main", "MATCH (p:P {k: '%s'}) DETACH DELETE p".formatted(k));
+        }
+        String lock = ok(post("/lock", Map.of("holder", "job of " + words.get(1)))).text("token");
+        ok(
+                server.ask(
+                        server.token(),
+                        "DELETE",
+                        SHOP + "/lock",
+                        null,
+                        Map.of("X-Materialization-Lock-Token", lock)));
+        done(
+                server,
+                post(
+                        "/erase",
+                        Map.of("type", isOpen ? "Node" : "P", "key", List.of(words.getFirst()))));
+        main.remove(k);
+        released.remove(k);
+        tags.values().forEach(people -> people.remove(k));
+        assertInNoFile(words);
+    }
+
+    /** Backups are in the report of an erasure, and keep what they have. */
+    private void assertInNoFile(List<String> words) {
+        for (String cell : List.of("control", "east")) {
+            for (String word : words.subList(1, words.size())) {
+                assertThat(FileSearch.filesWith(folder.resolve(cell).resolve("data"), word))
+                        .as(word)
+                        .isEmpty();
+            }
+        }
+    }
+
+    private void hibernate() {
+        done(server, post("/hibernate", Map.of()));
+    }
+
+    private void move(LiveFleet fleet) {
+        story.add("move");
+        String to = fleet.cellOf("shop").equals("east") ? "control" : "east";
+        done(server, server.post("/v1/moves", Map.of("graph", "shop", "to", to)));
+    }
+
+    private void restoreBackup() {
+        done(server, post("/backup", Map.of()));
+        ok(server.post("/v1/restores", Map.of("graph", "shop", "name", "copy")));
+        check("/v1/graphs/copy");
+        done(server, server.delete("/v1/graphs/copy?purge=true"));
+    }
+
+    private String head(String graph) {
+        return ok(server.get(graph + "/commits?limit=1")).json().at("/commits/0/commit").asString();
+    }
+
+    private void check(String graph) {
+        check(graph, head(graph), main);
+        check(graph, "main", released);
+        tags.forEach((name, people) -> check(graph, name, people));
+    }
+
+    private void check(String graph, String at, Map<String, Person> people) {
+        JsonNode rows =
+                ok(server.post(graph + "/query", Map.of("at", at, "cypher", PEOPLE)))
+                        .json()
+                        .get("rows");
+        var found = new TreeMap<String, Person>();
+        for (JsonNode row : rows) {
+            found.put(
+                    row.get(0).asString(),
+                    new Person(row.get(1).asString(), row.get(2).asString(), row.get(3).asInt()));
+            assertThat(row.get(4).asInt()).as("edges of %s", row).isOne();
+        }
+        assertThat(found).as("%s at %s", graph, at).isEqualTo(people).hasSize(rows.size());
+    }
+}
