@@ -494,10 +494,10 @@ class Graph:
         )
 
     def unify(self, branch: str, into: str = "main", *, message: str | None = None) -> list[Commit]:
-        """Resolves the conflicts of the kind ``duplicate``, with commits on ``branch``.
+        """Resolves the conflicts ``duplicate`` and ``id-collision``, with commits on ``branch``.
 
-        Its nodes take the ids that ``into`` has for the same unique values. Only open graphs have
-        duplicates.
+        Its nodes take the ids that ``into`` has for the same unique values, and colliding entities
+        get new ones. Only open graphs have these conflicts.
         """
         body = {"from": branch, "into": into, "message": message}
         commits: list[Commit] = []

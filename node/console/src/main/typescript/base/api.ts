@@ -17,7 +17,7 @@ export interface AccessKey {
 
 /** A claim, or its renewal when the request has a token. */
 export interface AcquireLock {
-    /** Names the activity. The same holder can take the lock again. */
+    /** Names the activity for people. Only the token proves who holds the lock. */
     holder?: string;
     leaseMs?: number;
 }
@@ -1716,7 +1716,9 @@ export interface ReviewEffect {
     violations: Violation[];
     /** Checks of `into` that have rows on the result, or cannot run on it */
     failedChecks: string[];
-    /** Checks that the merge adds, alters or removes, or whose names it renames */
+    /** Why some of `failedChecks` could not run, by name */
+    checksNotRun: Record<string, string>;
+    /** Checks that the merge adds, alters or removes, or whose names or search indexes it changes */
     changedChecks: string[];
     /** Why the protection of `into` does not let the caller merge */
     objection?: string;

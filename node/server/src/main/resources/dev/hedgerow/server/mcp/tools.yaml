@@ -281,7 +281,8 @@ tools:
     title: Unify duplicates
     description: |
       Resolves the conflicts of the kind `duplicate` in an open graph: the nodes of `from` take the ids that `into` has for
-      the same unique values, with their relationships, as a commit on `from`. Repeat it until `counts` is empty.
+      the same unique values, with their relationships, as a commit on `from`. An entity with an `id-collision` gets
+      a new id, so that the merge keeps both. Repeat it until `counts` is empty.
     effect: write
     input:
       graph: {is: graph}

@@ -690,7 +690,8 @@ paths:
       operationId: unifyDuplicates
       description: |
         Resolves conflicts of the kind `duplicate` in an open graph, with one commit on the merged branch: its nodes take the
-        ids of the target branch's nodes, with their relationships. It takes up to 1,000; repeat it until `counts` is empty.
+        ids of the target branch's nodes, with their relationships. An entity with an `id-collision` gets a new id, so that the
+        merge keeps both. It takes up to 1,000; repeat it until `counts` is empty.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Unify"}}}}
       responses:
@@ -2302,7 +2303,7 @@ components:
         id: {type: string, description: "The id of the conflict: the row, and the property after a dot"}
         entity: {type: string, examples: ["Airport ABE"], description: "The row. Repeat it in a resolution."}
         caption: {type: string, description: "In an open graph, the entity for people"}
-        kind: {type: string, examples: [property, deleted-and-changed, duplicate], description: "`duplicate` has no resolution: its nodes must be unified"}
+        kind: {type: string, examples: [property, deleted-and-changed, duplicate, id-collision], description: "`duplicate` has no resolution: its nodes must be unified"}
         property: {type: string}
         base: {$ref: "#/components/schemas/ConflictSide", description: "The state before both changes"}
         ours: {$ref: "#/components/schemas/ConflictSide", description: "The branch that gets the merge"}
@@ -3513,7 +3514,7 @@ components:
     ReviewEffect:
       description: "What the merge of a review would do now, with its decisions."
       type: object
-      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, changedChecks, schema, brokenQueries]
+      required: [fromCommit, intoCommit, decisions, counts, openConflicts, violations, failedChecks, checksNotRun, changedChecks, schema, brokenQueries]
       properties:
         fromCommit: {type: string, description: "The head of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
@@ -3522,7 +3523,8 @@ components:
         openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
         failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}
-        changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes, or whose names it renames"}
+        checksNotRun: {type: object, additionalProperties: {type: string}, description: "Why some of `failedChecks` could not run, by name"}
+        changedChecks: {type: array, items: {type: string}, description: "Checks that the merge adds, alters or removes, or whose names or search indexes it changes"}
         objection: {type: string, description: "Why the protection of `into` does not let the caller merge"}
         schema: {type: array, items: {$ref: "#/components/schemas/SchemaChange"}, description: "How the merge changes the schema"}
         brokenQueries: {type: array, items: {type: string}, description: "Names of the graph's queries that run now, and would fail after the merge"}
