@@ -412,7 +412,10 @@ public final class GraphQueryUseCases {
                             account ->
                                     account.bind(() ->
                                             queries.versions(
-                                                    open, before(request, merge), merge, timeout)));
+                                                    open,
+                                                    before(request, merge),
+                                                    merge,
+                                                    ReviewEffects.MERGE_TIMEOUT)));
         }
         return new ComparisonPlan(
                 principal, open, versions, selected(open, address, versions, request));

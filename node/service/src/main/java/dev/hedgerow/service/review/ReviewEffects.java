@@ -21,6 +21,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.MergeUseCases.Effect;
 import dev.hedgerow.service.Principal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,9 @@ import java.util.function.Supplier;
  * decisions stay the same.
  */
 public final class ReviewEffects {
+    /** For the result of a merge in memory, which takes longer than a query if it is large. */
+    public static final Duration MERGE_TIMEOUT = Duration.ofMinutes(5);
+
     private static final int KEPT_MAX = 1_000;
 
     /** Without a check to run, only the changes of saved queries are listed. */
@@ -130,9 +134,8 @@ public final class ReviewEffects {
                 return charged(
                         principal,
                         () -> {
-                            var timeout = QueryRequest.Limits.INTERACTIVE.timeout();
                             Comparison.Versions versions =
-                                    queries.versions(graph, Optional.empty(), merge, timeout);
+                                    queries.versions(graph, Optional.empty(), merge, MERGE_TIMEOUT);
                             return effect(
                                     principal,
                                     graph,
