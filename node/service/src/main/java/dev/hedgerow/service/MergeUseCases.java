@@ -110,6 +110,16 @@ public final class MergeUseCases {
             schema = List.copyOf(schema);
             brokenQueries = List.copyOf(brokenQueries);
         }
+
+        /** The checks that have rows on the result, or cannot run on it. */
+        public List<String> failedChecks() {
+            return checks.failed();
+        }
+
+        /** Why checks cannot run, by name. */
+        public Map<String, String> checksNotRun() {
+            return checks.notRun();
+        }
     }
 
     /** The result of the merge, with the name of the graph. */

@@ -127,13 +127,8 @@ public final class UseCases {
         tables = new TableUseCases(parts, authorizer, once);
         cluster = new ClusterUseCases(parts, authorizer, provider);
         var actions = new Actions(parts, authorizer, promotions, compactGraph);
-        var refresh =
-                new RefreshSource(
-                        new SourceContext(parts, authorizer),
-                        branches,
-                        reviews,
-                        checks,
-                        promotions);
+        var context = new SourceContext(parts, authorizer);
+        var refresh = new RefreshSource(context, branches, reviews, checks, promotions);
         sources = new SourceUseCases(parts, authorizer, once, refresh, actions);
         transfers = new TransferUseCases(parts, authorizer, once, graphs, erase, deletion, actions);
         automation = new AutomationUseCases(parts, authorizer, once, operations, actions);

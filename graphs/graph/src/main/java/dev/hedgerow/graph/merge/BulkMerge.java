@@ -176,7 +176,7 @@ final class BulkMerge {
                 var deletedNodeConflicts =
                         new DeletedNodeConflicts(sides, threeWayMerge, decisions, limits)) {
             var keptEdges = new KeptEdges(sides.states(), threeWayMerge);
-            sides.states().findDroppedWrites(threeWayMerge, limits);
+            sides.states().findDroppedWrites(threeWayMerge.conflicts(), limits);
             long changed = decisions.decide(types, keptEdges, settled);
             deletedNodeConflicts.settle(types);
             decisions.keepEdges(types, keptEdges, deletedNodeConflicts::restored);

@@ -98,7 +98,7 @@ record MergeSides(
     }
 
     /** Reports the writes of either side to what the other one has dropped. */
-    void findDroppedWrites(ThreeWayMerge merge, LoadRequest.Limits limits) {
+    void findDroppedWrites(Conflicts conflicts, LoadRequest.Limits limits) {
         for (boolean isOurs : List.of(true, false)) {
             BranchOverlay side = isOurs ? ours : theirs;
             new DroppedWrites(schemas, side)
@@ -106,7 +106,7 @@ record MergeSides(
                             rows -> eachDifferent(side, rows),
                             this::base,
                             limits,
-                            write -> merge.conflicts().dropped(write, isOurs));
+                            write -> conflicts.dropped(write, isOurs));
         }
     }
 

@@ -247,7 +247,7 @@ public final class Merger {
             }
             long bytesMax = graphContext.loads().transactionBytes();
             new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax).apply(changed);
-            sides.findDroppedWrites(threeWayMerge, graphContext.loads());
+            sides.findDroppedWrites(threeWayMerge.conflicts(), graphContext.loads());
             return changed;
         }
 

@@ -19,6 +19,8 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,18 +52,29 @@ final class FeatureModelTest {
     /** The same map as main while readers follow it. */
     private Map<String, Person> released = main;
 
+    private LiveFleet fleet;
     private LiveServer server;
     private boolean isOpen;
     private int serial;
 
     private record Person(String mail, String name, int v) {}
 
+    @BeforeEach
+    void start() throws IOException {
+        fleet = new LiveFleet(folder, "east");
+        server = fleet.control();
+    }
+
+    @AfterEach
+    void stop() {
+        fleet.close();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void featuresAgreeWithTheModel(boolean open) throws IOException {
+    void featuresAgreeWithTheModel(boolean open) {
         isOpen = open;
-        try (var fleet = new LiveFleet(folder, "east")) {
-            server = fleet.control();
+        try {
             create();
             var steps =
                     new ArrayList<Runnable>(
@@ -76,7 +89,7 @@ final class FeatureModelTest {
                                     this::erase,
                                     this::hibernate,
                                     this::restoreBackup,
-                                    () -> move(fleet)));
+                                    this::move));
             for (int round = 0; round < Scale.of(10, 1); round++) {
                 Collections.shuffle(steps, random);
                 for (Runnable step : steps) {
@@ -267,7 +280,7 @@ final class FeatureModelTest {
         done(server, post("/hibernate", Map.of()));
     }
 
-    private void move(LiveFleet fleet) {
+    private void move() {
         story.add("move");
         String to = fleet.cellOf("shop").equals("east") ? "control" : "east";
         done(server, server.post("/v1/moves", Map.of("graph", "shop", "to", to)));

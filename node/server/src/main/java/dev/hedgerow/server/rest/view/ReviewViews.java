@@ -51,8 +51,8 @@ public final class ReviewViews {
                 GraphViews.counts(effect.counts()),
                 effect.conflicts(),
                 effect.violations(),
-                effect.checks().failed(),
-                effect.checks().notRun(),
+                effect.failedChecks(),
+                effect.checksNotRun(),
                 effect.changedChecks(),
                 details.objection(),
                 effect.schema().stream()
