@@ -453,6 +453,7 @@ class MergeModelTest {
                                 ? List.of(head(branch))
                                 : List.of(known.getLast(), head(branch)));
             }
+            queries.locks().release(claim);
             check(branch);
         }
 

@@ -10,6 +10,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,7 +62,13 @@ final class FeatureModelTest {
 
     @BeforeEach
     void start() throws IOException {
-        fleet = new LiveFleet(folder, "east");
+        fleet =
+                new LiveFleet(
+                        folder,
+                        List.of(
+                                "--archive-location",
+                                Files.createDirectory(folder.resolve("archive")).toString()),
+                        "east");
         server = fleet.control();
     }
 
