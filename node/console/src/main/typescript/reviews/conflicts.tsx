@@ -259,6 +259,7 @@ function Unify({ graph, branches, onCommitted, label }: ConflictOptions & { labe
 
 /** Two nodes with the same unique values. No side can be chosen. */
 function Duplicate({ item: { conflict }, ...options }: ConflictOptions & { item: ReviewConflict }) {
+    const { branches } = options;
     return (
         <div className="conflict" aria-label={`Conflict ${conflict.id}`} role="group">
             <header>
