@@ -4,10 +4,13 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -18,6 +21,10 @@ import java.util.function.UnaryOperator;
  * Remote procedure calls between cells, and the topology that they follow. A call can be lost,
  * repeated or delayed, so handlers are idempotent. Their failures reach the caller. A call to the
  * own cell runs on the calling thread. Thread-safe.
+ *
+ * <p>The generation of the control cell is a fencing token. Each call and answer carries it: the
+ * control cell's its own, the others' the highest that they have seen. A cell refuses a control
+ * cell with a lower one, and a control cell that sees a higher one is a former store.
  */
 public final class CellLink {
     /** The largest request. */
@@ -45,6 +52,8 @@ public final class CellLink {
     private final String key;
     private final CellNetwork network;
     private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
+    private final AtomicLong controlGeneration = new AtomicLong();
+    private final List<Runnable> caches = new CopyOnWriteArrayList<>();
     private volatile Topology topology;
     private volatile boolean isRemoved;
 
@@ -61,6 +70,50 @@ public final class CellLink {
         this.key = key;
         this.topology = topology;
         this.network = network;
+        this.controlGeneration.set(isControl() ? generation : 0);
+    }
+
+    /** The highest generation of the control cell that this node has seen. */
+    public long controlGeneration() {
+        return controlGeneration.get();
+    }
+
+    /** Adds a cache of the control cell's answers, which is cleared when that has another store. */
+    public void onSuccession(Runnable clear) {
+        caches.add(clear);
+    }
+
+    /** Raises {@link #controlGeneration}. */
+    void learn(long seen) {
+        if (seen > controlGeneration.get()
+                && seen > controlGeneration.getAndAccumulate(seen, Math::max)) {
+            // versions of two stores cannot be compared
+            Topology known = topology;
+            topology = new Topology(-1, known.cells(), known.tier(), known.peers());
+            caches.forEach(Runnable::run);
+        }
+    }
+
+    /**
+     * Learns from a message, and returns whether a former store of the control cell has sent it to
+     * another cell.
+     */
+    private boolean isStale(int sender, long stamp) {
+        learn(stamp);
+        return sender == Cell.CONTROL && !isControl() && stamp < controlGeneration();
+    }
+
+    private long stamp() {
+        return isControl() ? generation : controlGeneration();
+    }
+
+    private Topology.Peer stamped(Topology.Peer peer) {
+        return new Topology.Peer(
+                peer.number(),
+                peer.name(),
+                peer.members(),
+                peer.authority(),
+                Tickets.stamped(peer.ticket(), stamp()));
     }
 
     /** The number of this node's cell. */
@@ -147,6 +200,7 @@ public final class CellLink {
         return cell == self
                 ? handle(method, request)
                 : open(
+                        cell,
                         onAnyMember(
                                 cell,
                                 (peer, member) ->
@@ -160,7 +214,7 @@ public final class CellLink {
             String method,
             byte[] request,
             Duration timeout) {
-        return open(network.send(peer, member, method, request, timeout));
+        return open(peer.number(), network.send(stamped(peer), member, method, request, timeout));
     }
 
     /**
@@ -189,7 +243,7 @@ public final class CellLink {
         for (Cell.Member member : network.preferred(peer)) {
             try {
                 if (!failures.containsKey(member.url())) {
-                    return Optional.of(attempt.apply(peer, member));
+                    return Optional.of(attempt.apply(stamped(peer), member));
                 }
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.UNAVAILABLE || e.context().containsKey(UNREACHABLE)) {
@@ -207,28 +261,40 @@ public final class CellLink {
      * @param request is read only for a valid ticket
      */
     public byte[] receive(String ticket, String method, Supplier<byte[]> request) {
+        Optional<Integer> caller = Tickets.sender(key, ticket);
+        boolean isStale = caller.isPresent() && isStale(caller.get(), Tickets.generation(ticket));
+        if (isStale || isSucceeded()) {
+            return Envelope.seal(
+                    stamp(),
+                    () -> {
+                        throw removal(Cell.CONTROL);
+                    });
+        }
         Optional<Integer> unlisted =
-                Tickets.sender(key, ticket)
-                        .filter(sender -> refreshIfUnknown(sender).peer(sender).isEmpty());
+                caller.filter(sender -> refreshIfUnknown(sender).peer(sender).isEmpty());
         Topology known = topology;
         if (unlisted.filter(sender -> sender < known.cells() && known.peer(sender).isEmpty())
                 .isPresent()) {
             // as an answer, because a mere refusal can also come from a stranger at this address
-            return Envelope.seal(() -> {
-                throw removal(unlisted.get());
-            });
+            return Envelope.seal(
+                    stamp(),
+                    () -> {
+                        throw removal(unlisted.get());
+                    });
         }
         if (!method.equals(JOIN) && !(method.equals(REPORT) && unlisted.isPresent())) {
             authenticate(ticket);
         }
-        return Envelope.seal(() -> handle(method, request.get()));
+        return Envelope.seal(stamp(), () -> handle(method, request.get()));
     }
 
     /**
-     * @throws HedgerowException UNAUTHENTICATED for a forged ticket, or that of a removed cell
+     * @throws HedgerowException UNAUTHENTICATED for a forged ticket, or that of a removed cell or a
+     *     former control cell
      */
     public void authenticate(String ticket) {
         if (Tickets.sender(key, ticket)
+                .filter(sender -> !isStale(sender, Tickets.generation(ticket)))
                 .flatMap(sender -> refreshIfUnknown(sender).peer(sender))
                 .isEmpty()) {
             throw HedgerowException.of(
@@ -251,11 +317,16 @@ public final class CellLink {
         return handler.apply(request);
     }
 
-    private byte[] open(byte[] answer) {
+    private byte[] open(int sender, byte[] answer) {
+        if (isStale(sender, Envelope.generation(answer))) {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    "A former store of the control cell has answered. Stop it, and start the restored one");
+        }
         try {
             return Envelope.open(answer);
         } catch (HedgerowException e) {
-            if (Objects.equals(e.context().get(REMOVED), self)) {
+            if (!isControl() && Objects.equals(e.context().get(REMOVED), self)) {
                 isRemoved = true;
             }
             throw e;
@@ -267,7 +338,11 @@ public final class CellLink {
      * can have successors, so it must serve nothing.
      */
     public Optional<HedgerowException> removal() {
-        return isRemoved ? Optional.of(removal(self)) : Optional.empty();
+        return isRemoved || isSucceeded() ? Optional.of(removal(self)) : Optional.empty();
+    }
+
+    private boolean isSucceeded() {
+        return isControl() && controlGeneration() > generation;
     }
 
     static HedgerowException removal(int cell) {

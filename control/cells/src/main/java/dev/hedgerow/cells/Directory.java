@@ -69,6 +69,7 @@ public final class Directory {
     Directory(Store store, CellLink link, Placements placements) {
         this.link = link;
         this.placements = placements;
+        link.onSuccession(() -> List.of(free, routes, names).forEach(Cache::invalidateAll));
         link.serve(PING, Function.identity());
         if (link.isControl()) {
             serve(store, RESOLVE, this::find);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The answer of a handler between nodes: a byte that tells success from failure, then the result or
- * the failure.
+ * The answer of a handler between nodes: the generation of the control cell as the sender has it (8
+ * bytes), a byte that tells success from failure, then the result or the failure.
  */
 final class Envelope {
     private static final byte RESULT = 0;
@@ -25,11 +25,12 @@ final class Envelope {
 
     private Envelope() {}
 
-    static byte[] seal(Supplier<byte[]> handler) {
+    static byte[] seal(long generation, Supplier<byte[]> handler) {
         try {
-            return prefixed(RESULT, handler.get());
+            return prefixed(generation, RESULT, handler.get());
         } catch (HedgerowException e) {
             return prefixed(
+                    generation,
                     FAILURE,
                     Rows.JSON.writeValueAsBytes(
                             new Failed(
@@ -40,13 +41,21 @@ final class Envelope {
         }
     }
 
-    private static byte[] prefixed(byte kind, byte[] rest) {
-        return ByteBuffer.allocate(1 + rest.length).put(kind).put(rest).array();
+    private static byte[] prefixed(long generation, byte kind, byte[] rest) {
+        return ByteBuffer.allocate(Long.BYTES + 1 + rest.length)
+                .putLong(generation)
+                .put(kind)
+                .put(rest)
+                .array();
+    }
+
+    static long generation(byte[] answer) {
+        return ByteBuffer.wrap(answer).getLong();
     }
 
     static byte[] open(byte[] answer) {
-        byte[] rest = Arrays.copyOfRange(answer, 1, answer.length);
-        if (answer[0] == RESULT) {
+        byte[] rest = Arrays.copyOfRange(answer, Long.BYTES + 1, answer.length);
+        if (answer[Long.BYTES] == RESULT) {
             return rest;
         }
         Failed failed = Rows.JSON.readValue(rest, Failed.class);

@@ -32,6 +32,7 @@ public final class Membership {
     private static final Key SELF = Rows.SPACE.key("self");
     private static final Key PEERS = Rows.SPACE.key("peers");
     private static final Key GENERATION = Rows.SPACE.key("own-generation");
+    private static final Key CONTROL_GENERATION = Rows.SPACE.key("control-generation");
     private static final Key LEFT = Rows.SPACE.key("left");
     private static final int BATCH = 2_000;
     private static final CellLink.Method<Succession, Long> SUCCEED =
@@ -74,6 +75,7 @@ public final class Membership {
                                 : Rows.json(tx, PEERS, Topology.class).orElseThrow());
         this.generation = store.transact(tx -> generation(tx, GENERATION));
         this.link = new CellLink(number, generation, key, known, network);
+        syncGeneration();
         if (link.isControl()) {
             link.serve(JOIN, join -> store.transact(tx -> admit(tx, join)));
             link.serve(REPORT, beat -> store.transact(tx -> record(tx, beat)));
@@ -84,9 +86,58 @@ public final class Membership {
                     ANNOUNCE,
                     request -> {
                         link.adopt(Rows.JSON.readValue(request, Topology.class));
+                        syncGeneration();
                         return new byte[0];
                     });
         }
+    }
+
+    /**
+     * The store keeps the highest generation of the control cell, for restarts and other members.
+     */
+    private void syncGeneration() {
+        long seen = link.controlGeneration();
+        long stored;
+        try (var now = store.snapshot()) {
+            stored = generation(now, CONTROL_GENERATION);
+        }
+        link.learn(stored);
+        if (seen > stored) {
+            store.transact(tx -> {
+                tx.put(
+                        CONTROL_GENERATION,
+                        Tuple.of(Math.max(seen, generation(tx, CONTROL_GENERATION))));
+                return seen;
+            });
+        }
+    }
+
+    /**
+     * Asks all other cells for the control cell's generation, for up to ten seconds. In a former
+     * store, {@link CellLink#removal} is then present, unless no cell that knows its successor has
+     * answered.
+     */
+    public void askCells() {
+        byte[] ping = Rows.JSON.writeValueAsBytes(true);
+        var _ =
+                FanOut.ask(
+                        environment.threads(),
+                        nodes(link.refresh().peers().stream()),
+                        node ->
+                                link.call(
+                                        node.getKey(),
+                                        node.getValue(),
+                                        Directory.PING.name(),
+                                        ping,
+                                        CellLink.SHORT));
+        syncGeneration();
+    }
+
+    /** The members of those cells that are not the control cell. */
+    private static List<Map.Entry<Topology.Peer, Cell.Member>> nodes(Stream<Topology.Peer> peers) {
+        return peers.filter(peer -> peer.number() != Cell.CONTROL)
+                .flatMap(peer -> peer.members().stream().map(member -> Map.entry(peer, member)))
+                .toList();
     }
 
     private Tuple found(Transaction tx) {
@@ -147,8 +198,8 @@ public final class Membership {
 
     /**
      * Makes this restored store the one of its cell. The generation is a fencing token: a former
-     * store serves nothing after its next contact with the control cell. The caller then opens a
-     * new {@link Membership}.
+     * store serves nothing after its next contact with the control cell, or if it was that, with a
+     * cell that has heard of this one. The caller then opens a new {@link Membership}.
      *
      * @throws HedgerowException WRONG_STATE while a node of the cell answers; UNAVAILABLE without
      *     the control cell
@@ -179,11 +230,15 @@ public final class Membership {
                             "The cell %s still answers at %s. Stop its nodes first, or start this one with --restore-as copy"
                                     .formatted(own.name(), member.url()));
                 });
+        if (link.isControl()) {
+            askCells();
+        }
+        long known = link.isControl() ? link.controlGeneration() : generation;
         long next =
                 link.call(
                         Cell.CONTROL,
                         SUCCEED,
-                        new Succession(link.self(), generation, instance.value()));
+                        new Succession(link.self(), known, instance.value()));
         store.transact(tx -> {
             tx.put(GENERATION, Tuple.of(next));
             return next;
@@ -195,7 +250,15 @@ public final class Membership {
      */
     public static void leave(Store store) {
         // until the end the store can open as what it was
-        Set<String> last = Set.of("self", "peers", "own-generation", "generation", "cell", "tier");
+        Set<String> last =
+                Set.of(
+                        "self",
+                        "peers",
+                        "own-generation",
+                        "control-generation",
+                        "generation",
+                        "cell",
+                        "tier");
         List<Key> keys =
                 store.transact(tx ->
                         Rows.stream(tx.snapshot(), KeyRange.all(Rows.SPACE))
@@ -357,6 +420,7 @@ public final class Membership {
      * @param report empty unless this node speaks for its cell
      */
     public void beat(Optional<Cell.Report> report) {
+        syncGeneration();
         report.ifPresent(own ->
                 link.call(
                         Cell.CONTROL,
@@ -387,13 +451,10 @@ public final class Membership {
         Topology known = link.refresh();
         try (var now = store.snapshot()) {
             var nodes =
-                    cells.statuses(now).stream()
-                            .filter(receivers)
-                            .flatMap(each -> known.peer(each.cell().number()).stream())
-                            .filter(peer -> peer.number() != Cell.CONTROL)
-                            .flatMap(peer ->
-                                    peer.members().stream().map(member -> Map.entry(peer, member)))
-                            .toList();
+                    nodes(
+                            cells.statuses(now).stream()
+                                    .filter(receivers)
+                                    .flatMap(each -> known.peer(each.cell().number()).stream()));
             var _ =
                     FanOut.ask(
                             environment.threads(),

@@ -33,8 +33,19 @@ final class Tickets {
         return sender + "." + sign(receiverKey, "ticket " + sender);
     }
 
+    /** A ticket as it is sent: with the generation of the control cell that its sender has. */
+    static String stamped(String ticket, long generation) {
+        return ticket + "/" + generation;
+    }
+
+    static long generation(String stamped) {
+        String suffix = stamped.substring(stamped.indexOf('/') + 1);
+        return suffix.matches("\\d{1,18}") ? Long.parseLong(suffix) : 0;
+    }
+
     /** The cell that has got the ticket; empty for a forged one. */
-    static Optional<Integer> sender(String receiverKey, String ticket) {
+    static Optional<Integer> sender(String receiverKey, String stamped) {
+        String ticket = stamped.split("/", 2)[0];
         return Optional.of(ticket)
                 .filter(text -> text.matches("\\d{1,5}\\.\\w+"))
                 .map(text -> Integer.parseInt(text.substring(0, text.indexOf('.'))))

@@ -32,6 +32,7 @@
  * ("self")                          (number, key, receipt of the join token)
  * ("peers")                         the last topology, for a start without the control cell
  * ("own-generation")                of this store
+ * ("control-generation")            the highest of the control cell that it has seen
  * ("left")                          the store is a copy outside its former fleet
  * ("outcome", graph)                (claim, whether it committed)
  * </pre>

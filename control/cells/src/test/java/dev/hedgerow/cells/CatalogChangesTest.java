@@ -340,4 +340,26 @@ class CatalogChangesTest {
 
         assertThat(former.link().removal()).isPresent();
     }
+
+    @Test
+    void restartedCellRefusesTheFormerStoreOfTheControlCell() {
+        Membership former = fleet.control().membership();
+        var _ = former.link().refresh();
+        Function<Integer, Membership> start =
+                cell -> new Membership(fleet.stores.get(cell), fleet, Environment.system());
+        fleet.wire =
+                method -> {
+                    if (method.equals(Directory.PING.name())) {
+                        throw HedgerowException.of(Failure.UNAVAILABLE);
+                    }
+                };
+        start.apply(0).succeed(fleet.ids.instance());
+        start.apply(0).announce(_ -> true);
+        fleet.wire = _ -> {};
+        fleet.restart(1);
+
+        refused(Failure.UNAUTHENTICATED, () -> former.link().call(1, Directory.PING, true));
+
+        assertThat(former.link().removal()).isPresent();
+    }
 }

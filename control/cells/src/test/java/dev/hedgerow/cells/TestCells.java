@@ -70,6 +70,10 @@ final class TestCells implements AutoCloseable, CellNetwork {
         beat(nodes.size() - 1, EMPTY);
     }
 
+    void restart(int cell) {
+        nodes.set(cell, Cells.open(stores.get(cell), this, LIMITS, system));
+    }
+
     void beat(int cell, Cell.Load load) {
         nodes.get(cell)
                 .membership()

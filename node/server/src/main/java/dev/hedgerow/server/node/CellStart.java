@@ -49,6 +49,9 @@ record CellStart(
             }
             Cells found = open();
             boolean isInFleet = found.link().refresh().isDistributed();
+            if (isInFleet && !isRestored && found.link().isControl()) {
+                found.membership().askCells();
+            }
             if (options.role().equals(Optional.of(Role.COPY)) && (isInFleet || isRestored)) {
                 return asCopy(found, isRestored);
             }

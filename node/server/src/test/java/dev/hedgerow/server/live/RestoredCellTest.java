@@ -181,4 +181,25 @@ class RestoredCellTest {
         return Instant.parse(
                 node.get("/v1/deleted-graphs").json().at("/graphs/0/expiresAt").asString());
     }
+
+    @Test
+    void formerControlCellDoesNotStartAndItsRevokedTokenStaysRevoked() throws IOException {
+        fleet.create("shop", "east");
+        var leaked = control.post("/v1/tokens", Map.of("name", "leaked", "right", "read"));
+        restore("control");
+        fleet.stop("control");
+
+        try (var restored = start("second", "cell")) {
+            restored.delete("/v1/tokens/" + leaked.text("id"));
+
+            assertThatThrownBy(() -> fleet.start("control"))
+                    .hasMessageContaining("restored elsewhere");
+            assertThat(
+                            fleet.cell("east")
+                                    .ask(leaked.text("token"), "GET", "/v1/graphs/shop", null)
+                                    .status())
+                    .isEqualTo(401);
+            assertThat(towns(restored, "shop")).isEqualTo("shop");
+        }
+    }
 }

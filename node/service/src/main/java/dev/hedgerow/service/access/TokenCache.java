@@ -80,12 +80,25 @@ public final class TokenCache {
             link.serve(READ, this::read);
             link.serve(FOLLOW, this::since);
         } else {
+            link.onSuccession(this::forget);
             link.serve(
                     SYNC,
                     request -> {
                         follow();
                         return request;
                     });
+        }
+    }
+
+    /** Rows and positions of a former store of the control cell mean nothing in its successor. */
+    private void forget() {
+        lock.lock();
+        try {
+            rows.invalidateAll();
+            position = CommitTimestamp.ZERO;
+            trusted = environment.clock().deadline(Duration.ZERO);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -137,15 +150,16 @@ public final class TokenCache {
      *     the grace period
      */
     public Optional<Tuple> get(Key key) {
+        link.removal()
+                .ifPresent(removed -> {
+                    throw removed;
+                });
         if (link.isControl()) {
             try (var now = store.snapshot()) {
                 return now.get(key).map(Reader.Entry::tuple);
             }
         }
-        link.removal()
-                .ifPresent(removed -> {
-                    throw removed;
-                });
+
         Tuple cached = trusted.passed(environment.clock()) ? null : rows.getIfPresent(key);
         if (cached != null) {
             return Optional.of(cached);
@@ -170,12 +184,13 @@ public final class TokenCache {
         if (trusted.passed(environment.clock())) {
             follow();
         }
+        long generation = link.controlGeneration();
         Row row = link.call(Cell.CONTROL, READ, key.tuple().encode());
         Optional<Tuple> value = row.value().map(Tuple::decode);
         lock.lock();
         try {
             // otherwise its revocation may have passed already
-            if (!revoked.isAfter(row.at())) {
+            if (!revoked.isAfter(row.at()) && generation == link.controlGeneration()) {
                 value.ifPresent(found -> rows.put(key, found));
             }
         } finally {
@@ -190,9 +205,14 @@ public final class TokenCache {
             return;
         }
         Deadline next = environment.clock().deadline(grace);
+        long generation = link.controlGeneration();
         Revocations news = link.call(Cell.CONTROL, FOLLOW, position);
         lock.lock();
         try {
+            if (generation != link.controlGeneration()) {
+                // the cache is cleared, and the next miss follows again
+                return;
+            }
             news.keys().forEach(key -> rows.invalidate(Key.of(SERVICE, Tuple.decode(key))));
             boolean dropsAll = news.all() || trusted.passed(environment.clock());
             if (dropsAll) {

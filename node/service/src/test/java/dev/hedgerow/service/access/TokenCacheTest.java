@@ -38,7 +38,7 @@ class TokenCacheTest implements CellNetwork {
     private final Environment system = Environment.system();
     private final Store registry = TestStores.open(new MemoryDisk(system.clock()), system);
     private final Store store = TestStores.open(new MemoryDisk(system.clock()), system);
-    private final Membership control = new Membership(registry, this, system);
+    private Membership control = new Membership(registry, this, system);
     private final StoppedClock clock = new StoppedClock();
     private Consumer<String> beforeAnswer = _ -> {};
     private TokenCache cache;
@@ -79,6 +79,9 @@ class TokenCacheTest implements CellNetwork {
             String method,
             byte[] request,
             Duration timeout) {
+        if (method.equals("cell.ping")) {
+            throw HedgerowException.of(Failure.UNAVAILABLE);
+        }
         byte[] answer = control.link().receive(peer.ticket(), method, () -> request);
         beforeAnswer.accept(method);
         return answer;
@@ -106,6 +109,27 @@ class TokenCacheTest implements CellNetwork {
         assertThatThrownBy(() -> cache.get(TOKEN)).hasMessageContaining("registry-grace");
         beforeAnswer = _ -> {};
         assertThat(cache.get(TOKEN)).isEmpty();
+    }
+
+    @Test
+    void newGenerationOfTheControlCellEndsWhatItsFormerStoreGave() {
+        assertThat(cache.get(TOKEN)).isPresent();
+        Membership former = control;
+        // a backup from before the token, so that no revocation names it
+        registry.transact(tx -> {
+            tx.delete(TOKEN);
+            return TOKEN;
+        });
+        new Membership(registry, this, system).succeed(new Ids(system).instance());
+        control = new Membership(registry, this, system);
+        var _ = new TokenCache(registry, control.link(), GRACE, system);
+
+        cache.follow();
+        assertThat(cache.get(TOKEN)).isEmpty();
+
+        control = former;
+        assertThatThrownBy(cache::follow).hasMessageContaining("former store");
+        assertThat(former.link().removal()).isPresent();
     }
 
     @Test
