@@ -83,6 +83,7 @@ final class ServerCertificateTest {
         assertRefused(certificate, Pem.key(CertificateAuthority.keys().getPrivate()), "belong");
         assertRefused(certificate, certificate, "no private key");
         assertRefused(key, key, "no certificate");
+        assertRefused(key.replace("PRIVATE KEY", "CERTIFICATE"), key, "invalid certificate");
         assertRefused(certificate, key.replace("PRIVATE", "ENCRYPTED PRIVATE"), "openssl pkey");
         assertThatThrownBy(() -> ServerCertificate.read(folder, folder.resolve("none")))
                 .hasMessageContaining("none cannot be read");

@@ -2,6 +2,7 @@ package dev.hedgerow.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
@@ -285,5 +286,19 @@ final class DamagedStoreTest {
                             e -> assertThat(e.failure()).isEqualTo(Failure.LOCKED));
             assertThat(staged).exists();
         }
+    }
+
+    @Test
+    void fileThatCannotBeOpenedIsNoDamage() throws IOException {
+        Stores.open(folder, ENVIRONMENT).close();
+        Files.delete(folder.resolve("LOCK"));
+        Files.createDirectory(folder.resolve("LOCK"));
+
+        assertThat(
+                        catchThrowableOfType(
+                                        HedgerowException.class,
+                                        () -> Stores.open(folder, ENVIRONMENT))
+                                .failure())
+                .isEqualTo(Failure.INPUT_OUTPUT);
     }
 }

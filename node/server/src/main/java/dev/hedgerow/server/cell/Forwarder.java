@@ -93,13 +93,19 @@ final class Forwarder {
                                 try {
                                     return forward(visit, hop, peer, member);
                                 } catch (HedgerowException e) {
-                                    if (e.failure() != Failure.OUTCOME_UNKNOWN
-                                            || visit.call().key().isEmpty()) {
+                                    if (e.failure() != Failure.OUTCOME_UNKNOWN) {
                                         throw e;
                                     }
-                                    lost.add(e);
+                                    if (!visit.isRead()) {
+                                        if (visit.call().key().isEmpty()) {
+                                            throw e;
+                                        }
+                                        lost.add(e);
+                                    }
                                     throw HedgerowException.causedBy(
-                                            e, Failure.UNAVAILABLE, "the answer is lost");
+                                            e,
+                                            Failure.UNAVAILABLE,
+                                            "the answer of %s is lost".formatted(member.url()));
                                 }
                             });
             if (lost.isEmpty()
@@ -120,15 +126,14 @@ final class Forwarder {
         if (call.isConsumed()) {
             throw HedgerowException.of(Failure.UNAVAILABLE, "the upload must be sent again");
         }
-        boolean isRead = visit.route().method().equals("GET");
-        boolean canRepeat = isRead || call.key().isPresent();
+
         HttpRequest.Builder request = request(visit, hop, member);
         CellClient.Exchange exchange =
                 client.open(
                         peer, member, visit.principal(), visit.route().path().equals("/v1/events"));
         boolean isRelayed = false;
         try {
-            HttpResponse<InputStream> response = exchange.send(request, isRead);
+            HttpResponse<InputStream> response = exchange.send(request, false);
             var headers = new LinkedHashMap<String, String>();
             response.headers()
                     .map()
@@ -144,12 +149,13 @@ final class Forwarder {
             }
             byte[] body = response.body().readAllBytes();
             if (response.statusCode() == Problems.status(Failure.MOVED)) {
+                boolean canRepeat = call.key().isPresent() || visit.isRead();
                 throwIfOfTheRoute(
                         hop, Problems.parse(body), canRepeat && peer.members().size() > 1);
             }
             return new Reply.Bytes(response.statusCode(), body, type, headers);
         } catch (IOException e) {
-            throw client.failed(member, e, isRead);
+            throw client.failed(member, e, false);
         } finally {
             if (!isRelayed) {
                 exchange.close();

@@ -102,7 +102,16 @@ final class ToolSet {
             Map<String, Object> arguments,
             Map<String, String> decisions,
             Caller caller) {
-        return tool.function().call(new ToolCall(arguments, decisions, caller, requests));
+        try {
+            return tool.function().call(new ToolCall(arguments, decisions, caller, requests));
+        } catch (HedgerowException e) {
+            // the forwarder does not know whether a stored query writes
+            throw e.failure() == Failure.OUTCOME_UNKNOWN
+                            && tool.description().effect() == ToolDescription.Effect.READ
+                    ? HedgerowException.causedBy(
+                            e, Failure.UNAVAILABLE, "The node with the graph did not answer")
+                    : e;
+        }
     }
 
     /**

@@ -36,6 +36,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A write without an idempotency key, sent to a cell whose first member is in trouble. */
@@ -86,12 +88,16 @@ class ForwarderTest {
                 token, token, token, "default", AccessLevel.WRITE, Principal.Scope.TENANT);
     }
 
-    private Reply write(HttpHandler first) throws IOException {
+    private Forwarder forwarder(HttpHandler first) throws IOException {
         var members =
                 List.of(
                         member(first),
                         member(exchange -> answer(200, served.incrementAndGet()).handle(exchange)));
         membership.beat(Optional.of(new Cell.Report(members, "", new Cell.Load(0, 0, 0, 0))));
+        return new Forwarder(membership.link(), client, new SimpleMeterRegistry());
+    }
+
+    private Reply write(HttpHandler first) throws IOException {
         var visit =
                 new Visit(
                         Route.post("/query", Reply::ok),
@@ -99,8 +105,7 @@ class ForwarderTest {
                         caller("app"),
                         "secret",
                         0);
-        return new Forwarder(membership.link(), client, new SimpleMeterRegistry())
-                .forward(visit, new Router.Hop(Cell.CONTROL, Optional.empty()));
+        return forwarder(first).forward(visit, new Router.Hop(Cell.CONTROL, Optional.empty()));
     }
 
     @Test
@@ -148,5 +153,55 @@ class ForwarderTest {
 
         client.open(peer, member, caller("greedy"), false).close();
         client.open(peer, member, caller("other"), true).close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/query, true, WRITE, 1",
+        "/query, false, WRITE, 0",
+        "/query, false, READ, 1",
+        "/gq/run, false, READ, 1",
+        "/queries/{name}/run, false, WRITE, 0",
+        "/search, false, WRITE, 1",
+        "/schema/plan, false, WRITE, 1",
+        "/merge/preview, false, WRITE, 1",
+        "/merge, false, WRITE, 0"
+    })
+    void onlyAReadWhoseAnswerIsLostGoesToTheNextMember(
+            String path, boolean readOnly, AccessLevel right, int repeats) throws IOException {
+        Forwarder forwarder = forwarder(HttpExchange::close);
+        var caller = new Principal("app", "app", "app", "default", right, Principal.Scope.TENANT);
+        var route = Route.post("/v1/graphs/{graph}" + path, Reply::ok);
+        var requests =
+                new LocalRequests(
+                        List.of(
+                                Route.post(
+                                        "/any",
+                                        call -> {
+                                            forwarder.forward(
+                                                    new Visit(route, call, caller, "secret", 0),
+                                                    new Router.Hop(Cell.CONTROL, Optional.empty()));
+                                            return Reply.ok(Map.of());
+                                        })));
+
+        var failure =
+                catchThrowableOfType(
+                        HedgerowException.class,
+                        () ->
+                                requests.send(
+                                        new LocalRequests.LocalRequest(
+                                                "POST",
+                                                "/any",
+                                                Map.of(),
+                                                Optional.of(
+                                                        Map.of(
+                                                                "cypher",
+                                                                "RETURN 1",
+                                                                "readOnly",
+                                                                readOnly)))));
+
+        assertThat(served).hasValue(repeats);
+        assertThat(Optional.ofNullable(failure).map(HedgerowException::failure))
+                .isEqualTo(Optional.of(Failure.OUTCOME_UNKNOWN).filter(_ -> repeats == 0));
     }
 }

@@ -78,12 +78,20 @@ public record PemFile(Path path, String text) {
         List<X509Certificate> certificates =
                 blocks().stream()
                         .filter(block -> block.label().equals(CERTIFICATE))
-                        .map(block -> Pem.certificate(block.der()))
+                        .map(block -> certificate(block.der()))
                         .toList();
         if (certificates.isEmpty()) {
             throw invalid("has no certificate in the format PEM");
         }
         return certificates;
+    }
+
+    private X509Certificate certificate(byte[] der) {
+        try {
+            return Pem.certificate(der);
+        } catch (HedgerowException _) {
+            throw invalid("has an invalid certificate");
+        }
     }
 
     public PrivateKey key() {

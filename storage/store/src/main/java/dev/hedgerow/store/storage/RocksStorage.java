@@ -145,9 +145,14 @@ public final class RocksStorage implements Storage {
                     "The data in %s cannot be opened because the disk is full".formatted(folder));
         }
         boolean locked = String.valueOf(e.getMessage()).contains("lock file");
+        // permissions and limits of the process are no damage, but a missing file is
+        boolean isRefused =
+                e.getStatus() != null
+                        && e.getStatus().getCode() == Status.Code.IOError
+                        && !String.valueOf(e.getMessage()).contains("No such file");
         return HedgerowException.causedBy(
                 e,
-                locked ? Failure.LOCKED : Failure.CORRUPT,
+                locked ? Failure.LOCKED : isRefused ? Failure.INPUT_OUTPUT : Failure.CORRUPT,
                 locked
                         ? "The data in %s is in use by another node; stop that one first"
                                 .formatted(folder)

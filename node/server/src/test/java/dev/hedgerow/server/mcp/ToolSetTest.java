@@ -1,0 +1,37 @@
+package dev.hedgerow.server.mcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.http.LocalRequests;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The failures of tools. */
+class ToolSetTest {
+    @ParameterizedTest
+    @CsvSource({"list_queries, UNAVAILABLE", "run_query, OUTCOME_UNKNOWN"})
+    void onlyAToolThatWritesHasAnUnknownOutcome(String name, Failure expected) {
+        var tools = new ToolSet(new LocalRequests(List.of()), Environment.system().clock());
+        var caller = new ToolSet.Caller("token", Optional.empty(), "");
+        var lost =
+                new ToolSet.Tool(
+                        tools.find(name, caller).orElseThrow().description(),
+                        _ -> {
+                            throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
+                        });
+
+        assertThat(
+                        catchThrowableOfType(
+                                        HedgerowException.class,
+                                        () -> tools.call(lost, Map.of(), Map.of(), caller))
+                                .failure())
+                .isEqualTo(expected);
+    }
+}
