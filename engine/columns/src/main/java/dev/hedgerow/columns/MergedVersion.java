@@ -87,7 +87,7 @@ public record MergedVersion(GraphVersion base, GraphVersion result, MergePreview
     }
 
     /** Another schema can get the number later that a merge would give to this one. */
-    private static Schema unsaved(Schema schema) {
+    static Schema unsaved(Schema schema) {
         return new Schema(
                 PRIVATE_SCHEMA,
                 schema.nextNumber(),

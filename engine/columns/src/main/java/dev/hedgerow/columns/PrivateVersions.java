@@ -2,6 +2,7 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.schema.Schema;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +42,11 @@ public final class PrivateVersions {
                                         own.file(),
                                         own.indexes())
                                 .withFill(own.fill()));
+    }
+
+    /** A version of an open graph with the uncommitted indexes and constraints of a transaction. */
+    public static GraphVersion withSchema(GraphVersion version, Schema pending) {
+        return version.with(Layouts.migrated(version.tables(), MergedVersion.unsaved(pending)));
     }
 
     /** Applies the changes of a transaction to a committed version. */

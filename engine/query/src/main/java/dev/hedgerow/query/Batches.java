@@ -68,7 +68,7 @@ final class Batches implements PreparedQuery.Transactions {
         return executor.transactions()
                 .scheduler()
                 .runWithoutSlot(
-                        call.request().owner(),
+                        call.control().job(),
                         account -> {
                             PreparedQuery.Remainder rest =
                                     plan.query()
@@ -150,7 +150,7 @@ final class Batches implements PreparedQuery.Transactions {
                         call.graph(),
                         workspace.branch(),
                         workspace.isSerializable(),
-                        call.request().owner())) {
+                        call.control().job())) {
             Update.Result result = commit(query, part(parameters, unlimited()), own);
             return new Outcome(
                     result.answer().rows(),
@@ -202,8 +202,15 @@ final class Batches implements PreparedQuery.Transactions {
                                 false));
     }
 
-    /** The plans of a typed graph rely on its schema. */
+    /**
+     * The plans of a typed graph rely on its schema, and rows of earlier parts can be erased ones.
+     */
     private void requireSchema(GraphVersion version) {
+        if (version.epoch() != plan.version().epoch()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "An erasure has changed the graph between two batches. Run the query for the remaining rows.");
+        }
         if (version.schema().version() != plan.version().schema().version()
                 && version.data().vocabulary().isClosed()) {
             throw HedgerowException.of(

@@ -34,6 +34,10 @@ public record Comparison(
      */
     public record Versions(GraphVersion from, GraphVersion to, Optional<MergePreview> merge) {
         /** The newest commit of the first version. */
+        public long epoch() {
+            return Math.min(from.epoch(), to.epoch());
+        }
+
         public CommitTimestamp fromCommit() {
             return from.commit();
         }

@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
@@ -9,8 +10,10 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.QueryExecutor.Call;
+import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.transaction.Workspace;
+import dev.hedgerow.schema.Schema;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,9 @@ public final class GraphTransaction implements AutoCloseable {
     private final Graph graph;
     private final ViewAddress at;
     private final Options options;
+    private final WorkScheduler.Job job;
     private @Nullable Workspace workspace;
+    private @Nullable Schema pending;
     private Optional<CommitTimestamp> committed = Optional.empty();
 
     /** How many statements a transaction has. */
@@ -61,6 +66,7 @@ public final class GraphTransaction implements AutoCloseable {
         this.graph = graph;
         this.at = at;
         this.options = options;
+        this.job = new WorkScheduler.Job(options.owner());
     }
 
     /**
@@ -79,15 +85,16 @@ public final class GraphTransaction implements AutoCloseable {
                         at,
                         request.chargedTo(options.owner()),
                         options.cancellation(),
+                        job,
                         true);
         QueryExecutor.Plan plan =
-                executor.admitted(call, each -> executor.plan(each, version(each)));
+                executor.admitted(call, each -> executor.plan(each, withPending(version(each))));
         PreparedQuery query = plan.query();
         Optional<SchemaRule.Command> command = query.command(request.parameters());
         if (command.isPresent()) {
             return QueryStream.of(plan, command);
         }
-        boolean recordsReads = isSerializable() && options.kind() == Kind.EXPLICIT;
+        boolean recordsReads = isSerializable() && !onlyReads() && options.kind() == Kind.EXPLICIT;
         if (!query.isUpdate() && !recordsReads) {
             return executor.stream(call, plan);
         }
@@ -109,14 +116,29 @@ public final class GraphTransaction implements AutoCloseable {
         return QueryStream.of(query, result, () -> own.release(result.bytes()));
     }
 
+    /**
+     * Shows later statements an uncommitted schema of an open graph. The caller commits it, and
+     * refuses statements that write.
+     */
+    public void useSchema(Schema schema) {
+        pending = schema;
+    }
+
+    private GraphVersion withPending(GraphVersion version) {
+        return pending == null ? version : PrivateVersions.withSchema(version, pending);
+    }
+
+    private boolean onlyReads() {
+        return options.kind() == Kind.READ_ONLY || pending != null;
+    }
+
     private boolean isSerializable() {
         return options.isSerializable() && at instanceof ViewAddress.Head;
     }
 
     private Workspace workspace(String branch) {
         if (workspace == null) {
-            workspace =
-                    executor.workspace(graph, branch, options.isSerializable(), options.owner());
+            workspace = executor.workspace(graph, branch, options.isSerializable(), job);
         }
         return workspace;
     }
@@ -125,7 +147,7 @@ public final class GraphTransaction implements AutoCloseable {
         if (workspace != null || (isSerializable() && options.kind() != Kind.AUTO_COMMIT)) {
             Workspace own = workspace(Update.branch(call));
             GraphVersion version = own.snapshot(call.deadline(), call.account());
-            if (options.kind() == Kind.READ_ONLY) {
+            if (isSerializable() && onlyReads()) {
                 own.pin();
             }
             return version;

@@ -390,7 +390,7 @@ public final class Queries {
 
     /** Like {@link #admit} for work that takes no CPU slot, because it mostly waits for I/O. */
     public <T> T withMemory(String owner, Function<ResourceAccount, T> work) {
-        return scheduler.runWithoutSlot(owner, work);
+        return scheduler.runWithoutSlot(new WorkScheduler.Job(owner), work);
     }
 
     /**

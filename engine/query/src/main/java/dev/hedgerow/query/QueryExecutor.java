@@ -93,7 +93,7 @@ final class QueryExecutor {
             ResourceAccount account,
             boolean isOfSession) {
         /** What ends a call early. */
-        record Control(Deadline deadline, Cancellation cancellation) {}
+        record Control(Deadline deadline, Cancellation cancellation, WorkScheduler.Job job) {}
 
         Call with(SlowQueryLog.Entry measured, ResourceAccount admitted) {
             return new Call(graph, at, request, control, measured, admitted, isOfSession);
@@ -126,14 +126,15 @@ final class QueryExecutor {
     /** Runs work when the call gets a slot. The work gets the call with its account. */
     <T> T admitted(Call call, Function<Call, T> work) {
         return scheduler.run(
-                call.request().owner(),
+                call.control().job(),
                 call.graph().id().value(),
                 call.deadline(),
                 account -> work.apply(call.with(call.log(), account)));
     }
 
     private Call call(Graph graph, ViewAddress at, QueryRequest request) {
-        return call(graph, at, request, new Cancellation(), false);
+        var job = new WorkScheduler.Job(request.owner());
+        return call(graph, at, request, new Cancellation(), job, false);
     }
 
     Call call(
@@ -141,8 +142,10 @@ final class QueryExecutor {
             ViewAddress at,
             QueryRequest request,
             Cancellation cancellation,
+            WorkScheduler.Job job,
             boolean isOfSession) {
-        var control = new Call.Control(clock.deadline(request.limits().timeout()), cancellation);
+        var control =
+                new Call.Control(clock.deadline(request.limits().timeout()), cancellation, job);
         return new Call(
                 graph,
                 at,
@@ -204,13 +207,13 @@ final class QueryExecutor {
 
     private QueryAnswer update(Call call, PreparedQuery query, WriteAccess access) {
         try (Workspace own =
-                workspace(call.graph(), Update.branch(call), true, call.request().owner())) {
+                workspace(call.graph(), Update.branch(call), true, call.control().job())) {
             return new Update(this, call, own, access).autoCommit(query).answer();
         }
     }
 
-    Workspace workspace(Graph graph, String branch, boolean isSerializable, String owner) {
-        return new Workspace(transactions, graph, branch, isSerializable, owner);
+    Workspace workspace(Graph graph, String branch, boolean isSerializable, WorkScheduler.Job job) {
+        return new Workspace(transactions, graph, branch, isSerializable, job);
     }
 
     Workspace.Shared transactions() {

@@ -116,6 +116,19 @@ public final class QueryStream {
                 });
     }
 
+    /** The same statement with a check before each page, whose exception ends it. */
+    public QueryStream checkedBy(Runnable check) {
+        return new QueryStream(
+                new QueryExecutor.Plan(version, query),
+                columns,
+                command,
+                sink ->
+                        execution.run(page -> {
+                            check.run();
+                            sink.accept(page);
+                        }));
+    }
+
     public PreparedQuery.Type type() {
         return query.type();
     }

@@ -40,10 +40,12 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -61,11 +63,13 @@ class GraphTransactionTest {
     private final Environment environment = Environment.system();
     private final Store store = TestStores.open(new MemoryDisk(environment.clock()), environment);
     private final AtomicBoolean losesOutcome = new AtomicBoolean();
+    private final AtomicReference<Runnable> beforeCommit = new AtomicReference<>(() -> {});
     private final Store unreliable =
             new ForwardingStore(store) {
                 @Override
                 public <T extends @Nullable Object> Outcome<T> transact(
                         TransactionOptions options, Function<Transaction, T> function) {
+                    beforeCommit.getAndSet(() -> {}).run();
                     Outcome<T> outcome = super.transact(options, function);
                     if (options.token().isPresent() && losesOutcome.getAndSet(false)) {
                         throw HedgerowException.of(Failure.OUTCOME_UNKNOWN);
@@ -614,5 +618,55 @@ class GraphTransactionTest {
             assertThat(refused(Failure.OVERLOADED, () -> run(second, large)))
                     .hasMessageContaining("of this token");
         }
+    }
+
+    @Test
+    void transactionThatCanNeverFitIsNoOverload() {
+        try (var transaction = begin()) {
+            run(transaction, "UNWIND range(1, 30000) AS k CREATE (:Log {n: k})");
+            String sort =
+                    "UNWIND range(1, %d) AS k WITH toString(k) AS s ORDER BY s RETURN count(s)";
+
+            // the first that fails would fit without the changes
+            refused(
+                    Failure.LIMIT_EXCEEDED,
+                    () ->
+                            IntStream.range(10, 24)
+                                    .forEach(
+                                            power -> run(transaction, sort.formatted(1 << power))));
+        }
+    }
+
+    @Test
+    void uniqueValueThatAnotherNodeTakesMeanwhileIsAConflict() {
+        try (var early = serializable();
+                var late = begin()) {
+            run(early, "RETURN 1");
+            run(late, "MERGE (:User {mail: 'late'})");
+            auto(otherNode, "CREATE (:User {mail: 'early'}), (:User {mail: 'late'})");
+
+            assertThat(
+                            List.<ThrowingCallable>of(
+                                    () -> run(early, "MERGE (:User {mail: 'early'})"),
+                                    () -> commit(late)))
+                    .allSatisfy(step -> refused(Failure.TRANSACTION_CONFLICT, step));
+        }
+    }
+
+    @Test
+    void statementRunsAgainIfItsBranchIsReplacedBeforeItsCommit() {
+        var dev = new ViewAddress.Head("dev");
+        auto("CREATE (:Item {n: 1})");
+        var _ = graph.createBranch(CreateBranch.of("dev", "bob"));
+        var _ = queries.run(graph, dev, request("MATCH (i:Item) SET i.n = 100"), ANN);
+        beforeCommit.set(() -> {
+            graph.deleteBranch("dev");
+            var _ = graph.createBranch(CreateBranch.of("dev", "bob"));
+        });
+
+        var _ = queries.run(graph, dev, request("MATCH (i:Item) CREATE (:Log {n: i.n})"), ANN);
+
+        assertThat(queries.run(graph, dev, request("MATCH (l:Log) RETURN l.n")).rows())
+                .hasToString("[[1]]");
     }
 }

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.SchemaVersions;
@@ -389,6 +390,11 @@ public final class Graphs {
     /** The keys of a graph, also of a deleted one. */
     public static KeyRange keys(GraphId id) {
         return GraphKeys.all(id);
+    }
+
+    /** The {@linkplain Commit.Lineage#epoch epoch} of a graph at the reader's timestamp. */
+    public static long epoch(Reader reader, GraphId id) {
+        return ErasedRows.epoch(reader, id);
     }
 
     /** For files that do not outlast the process. */

@@ -8,17 +8,23 @@ import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.RowValidator;
 import dev.hedgerow.graph.write.Uniqueness;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The unique values that the statements of an open transaction have taken and given up. It finds a
@@ -29,6 +35,9 @@ public final class UniqueClaims {
 
     /** Empty for a value that was given up. */
     private final Map<Value, Optional<Ref>> holders = new HashMap<>();
+
+    /** The values that nobody had at the head when a statement took them. */
+    private final Set<Value> free = new HashSet<>();
 
     /**
      * The entry of an entity in a unique constraint.
@@ -61,10 +70,12 @@ public final class UniqueClaims {
     /**
      * Adds the changes of a statement.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if another entity has one of their
-     *     values, in the transaction or at the head of the branch
+     * @throws HedgerowException ROWS_INVALID if another entity has one of their values, in the
+     *     transaction or at the head of the branch; TRANSACTION_CONFLICT if it got the value after
+     *     the snapshot
      */
-    public void check(String branch, Schema schema, List<Change> changes) {
+    public void check(
+            String branch, CommitTimestamp snapshot, Schema schema, List<Change> changes) {
         List<Move> moves = moves(schema, changes);
         if (moves.isEmpty()) {
             return;
@@ -77,16 +88,49 @@ public final class UniqueClaims {
                                 move.value(),
                                 move.isTaken() ? Optional.of(move.entity()) : Optional.empty());
                 if (move.isTaken()) {
-                    Objects.requireNonNullElseGet(known, () -> stored(head.layers(), move))
+                    Objects.requireNonNullElseGet(
+                                    known, () -> stored(head.layers(), snapshot, move))
                             .ifPresent(other -> refuse(rows, move, other));
                 }
             }
         }
     }
 
-    private static Optional<Ref> stored(BranchOverlay head, Move move) {
-        return head.get(space -> space.unique(move.value().type(), move.value().values()))
-                .map(entry -> Uniqueness.holder(move.entity(), entry));
+    private Optional<Ref> stored(BranchOverlay head, CommitTimestamp snapshot, Move move) {
+        Optional<Reader.Entry> entry = entry(head, move.value());
+        if (entry.isEmpty()) {
+            free.add(move.value());
+        } else if (entry.get().stamp().isAfter(snapshot) && head.head().isAfter(snapshot)) {
+            throw conflict();
+        }
+        return entry.map(found -> Uniqueness.holder(move.entity(), found));
+    }
+
+    private static Optional<Reader.Entry> entry(BranchOverlay head, Value value) {
+        return head.get(space -> space.unique(value.type(), value.values()));
+    }
+
+    /**
+     * Tells a conflict from a violation, after the commit was rejected.
+     *
+     * @throws HedgerowException TRANSACTION_CONFLICT if another commit has taken a value that was
+     *     free at its statement
+     */
+    public void requireStillFree(String branch) {
+        if (free.isEmpty()) {
+            return;
+        }
+        try (var head = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
+            if (free.stream().anyMatch(value -> entry(head.layers(), value).isPresent())) {
+                throw conflict();
+            }
+        }
+    }
+
+    private static HedgerowException conflict() {
+        return HedgerowException.of(
+                Failure.TRANSACTION_CONFLICT,
+                "Another commit has taken a unique value of the transaction. Nothing was written. Run it again.");
     }
 
     private static void refuse(RowMapper rows, Move move, Ref other) {

@@ -12,14 +12,22 @@ import java.time.Duration;
  * @param idle of an open transaction between two requests, after which it is rolled back
  * @param transfer for the next chunk of a request, and for the client to read the next 32 KiB of a
  *     response
+ * @param silence after which a driver gives up on this node. While a request is executed,
+ *     keep-alive chunks are sent at a quarter of it.
  */
 public record BoltLimits(
-        int connections, int messageBytes, Duration logon, Duration idle, Duration transfer) {
+        int connections,
+        int messageBytes,
+        Duration logon,
+        Duration idle,
+        Duration transfer,
+        Duration silence) {
     public static final BoltLimits DEFAULT =
             new BoltLimits(
                     1_024,
                     64 << 20,
                     Duration.ofSeconds(10),
                     Duration.ofMinutes(5),
-                    Duration.ofSeconds(60));
+                    Duration.ofSeconds(60),
+                    Duration.ofSeconds(20));
 }

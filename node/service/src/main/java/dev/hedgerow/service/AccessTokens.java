@@ -241,9 +241,11 @@ public final class AccessTokens {
      * @throws HedgerowException UNAUTHENTICATED if the caller's token was revoked or has expired
      *     since
      */
-    void requireValid(Principal principal) {
-        if (rows.get(byId(principal.tenant(), principal.account()))
-                .flatMap(hash -> rows.get(SERVICE.key("access", hash.bytes(0))))
+    void requireValid(Reader now, Principal principal) {
+        Function<Key, Optional<Tuple>> read =
+                areHere() ? key -> now.get(key).map(Reader.Entry::tuple) : rows::get;
+        if (read.apply(byId(principal.tenant(), principal.account()))
+                .flatMap(hash -> read.apply(SERVICE.key("access", hash.bytes(0))))
                 .map(AccessTokens::decode)
                 .filter(token ->
                         token.expires().map(environment.clock().instant()::isBefore).orElse(true))

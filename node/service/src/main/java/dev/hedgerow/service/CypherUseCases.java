@@ -24,7 +24,9 @@ import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.search.HybridSearch;
 import dev.hedgerow.service.session.Commands;
 import dev.hedgerow.service.session.Databases;
+import dev.hedgerow.service.session.Dependencies;
 import dev.hedgerow.service.session.SessionTransaction;
+import dev.hedgerow.service.session.Watchdog;
 import dev.hedgerow.service.source.Staleness;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs queries and the transactions of sessions, lists queries, and cancels them. */
@@ -45,7 +48,8 @@ public final class CypherUseCases {
 
     private final Commands commands;
     private final Staleness staleness;
-    private final AccessTokens tokens;
+    private final Dependencies.Source source;
+    private final Watchdog watchdog;
     private final Databases databases;
     private final ServiceDependencies serviceDependencies;
 
@@ -55,7 +59,13 @@ public final class CypherUseCases {
             Databases databases,
             Commands commands,
             AccessTokens tokens) {
-        this.tokens = tokens;
+        this.source =
+                new Dependencies.Source(
+                        serviceDependencies.store(),
+                        serviceDependencies.operations(),
+                        authorizer,
+                        tokens::requireValid);
+        this.watchdog = new Watchdog(serviceDependencies.environment());
         this.serviceDependencies = serviceDependencies;
         this.databases = databases;
         this.commands = commands;
@@ -89,12 +99,13 @@ public final class CypherUseCases {
         ViewAddress address = ViewAddress.parse(request.at());
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
         requireKept(request);
+        var dependencies = new Dependencies(source, principal, open, address);
         WriteAccess access =
                 branch -> {
                     if (request.readOnly()) {
                         throw Commands.readOnly();
                     }
-                    tokens.requireValid(principal);
+                    dependencies.check();
                     var _ = authorizer.commit(principal, "write with Cypher", graph, branch);
                     return new WriteAccess.Author(
                             principal.actor(),
@@ -230,17 +241,21 @@ public final class CypherUseCases {
          * Begins a statement. A command in an explicit transaction is checked now, and executed by
          * the commit.
          *
-         * @param principal as it is authenticated now
          * @param timeout at most a day, until its last row is read
          */
-        Statement run(
-                Principal principal,
-                String cypher,
-                Map<String, @Nullable Object> parameters,
-                Duration timeout);
+        Statement run(String cypher, Map<String, @Nullable Object> parameters, Duration timeout);
+
+        /** {@link QueryStream#run} with a {@link #checkResult} before each page after the first. */
+        QueryStream.Summary read(Statement statement, Consumer<List<List<@Nullable Object>>> sink);
+
+        /** See {@link Dependencies#checkResult}. */
+        void checkResult();
+
+        /** Why the {@link Watchdog} has ended it. It keeps its locks until it is closed. */
+        Optional<HedgerowException> ended();
 
         /** Commits an explicit transaction. */
-        void commit(Principal principal, Duration timeout);
+        void commit(Duration timeout);
 
         /** Its commit, if it has changed rows. */
         Optional<CommitTimestamp> committed();
@@ -257,13 +272,7 @@ public final class CypherUseCases {
     /** Begins a transaction on a database of the caller. */
     public Transaction begin(Principal principal, Database database, Settings settings) {
         return new SessionTransaction(
-                serviceDependencies,
-                authorizer,
-                commands,
-                database,
-                settings,
-                principal.account(),
-                tokens::requireValid);
+                serviceDependencies, source, watchdog, commands, principal, database, settings);
     }
 
     /** A later commit does not contain one that a restore has dropped. */
@@ -303,14 +312,25 @@ public final class CypherUseCases {
         ViewAddress address = ViewAddress.parse(request.at());
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
         requireKept(request);
-        return queries.stream(
-                        open, past(open, address), request.query().chargedTo(principal.account()))
-                .map(stream ->
-                        new QueryRows(
-                                open.entry().name(),
-                                request.at(),
-                                stream,
-                                staleness.of(open, address, stream.version().commit())));
+        var dependencies = new Dependencies(source, principal, open, address);
+        Optional<QueryStream> planned =
+                queries.stream(
+                        open, past(open, address), request.query().chargedTo(principal.account()));
+        planned.ifPresent(stream -> dependencies.add(stream.version().epoch()));
+        return planned.map(stream ->
+                new QueryRows(
+                        open.entry().name(),
+                        request.at(),
+                        stream.checkedBy(dependencies::checkResult),
+                        staleness.of(open, address, stream.version().commit())));
+    }
+
+    /** What the response to a comparison ends with. */
+    public Dependencies dependencies(GraphQueryUseCases.ComparisonPlan plan) {
+        var dependencies =
+                new Dependencies(source, plan.principal(), plan.graph(), ViewAddress.MAIN);
+        dependencies.add(plan.versions().epoch());
+        return dependencies;
     }
 
     /** The running queries on graphs that the caller may see, the oldest first. */

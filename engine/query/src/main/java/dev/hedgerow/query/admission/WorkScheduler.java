@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,7 +51,29 @@ public final class WorkScheduler {
      */
     public <T extends @Nullable Object> T run(
             String owner, String graph, Deadline deadline, Function<ResourceAccount, T> work) {
-        var account = new Account(owner, graph, deadline);
+        return run(new Job(owner), graph, deadline, work);
+    }
+
+    /**
+     * A transaction or query with several accounts. If these together need more than the share of
+     * their owner, no retry can succeed.
+     */
+    public static final class Job {
+        private final String owner;
+        private final AtomicLong taken = new AtomicLong();
+
+        /**
+         * @param owner the token that it counts against
+         */
+        public Job(String owner) {
+            this.owner = owner;
+        }
+    }
+
+    /** Runs one part of a job. */
+    public <T extends @Nullable Object> T run(
+            Job job, String graph, Deadline deadline, Function<ResourceAccount, T> work) {
+        var account = new Account(job, graph, deadline);
         account.enter(false);
         return run(account, work);
     }
@@ -64,7 +87,8 @@ public final class WorkScheduler {
                 threads.start(
                         owner,
                         () -> {
-                            try (var account = new Account(owner, graph, clock.deadline(FOREVER))) {
+                            try (var account =
+                                    new Account(new Job(owner), graph, clock.deadline(FOREVER))) {
                                 account.enter(true);
                                 work.accept(account);
                             }
@@ -73,8 +97,8 @@ public final class WorkScheduler {
 
     /** Runs work that mostly waits for I/O: it takes memory from the pool, and no slot. */
     public <T extends @Nullable Object> T runWithoutSlot(
-            String owner, Function<ResourceAccount, T> work) {
-        return run(lease(owner), work);
+            Job job, Function<ResourceAccount, T> work) {
+        return run(lease(job), work);
     }
 
     /** Memory from the pool that outlasts a call, until it is closed. */
@@ -84,8 +108,8 @@ public final class WorkScheduler {
     }
 
     /** Memory for an open transaction. It takes no slot. */
-    public Lease lease(String owner) {
-        return new Account(owner, "", clock.deadline(Duration.ZERO));
+    public Lease lease(Job job) {
+        return new Account(job, "", clock.deadline(Duration.ZERO));
     }
 
     private static <T extends @Nullable Object> T run(
@@ -126,6 +150,7 @@ public final class WorkScheduler {
     }
 
     private final class Account implements Lease {
+        private final Job job;
         private final String owner;
         private final String graph;
         private final Deadline deadline;
@@ -138,8 +163,9 @@ public final class WorkScheduler {
         private long needed;
         private long taken;
 
-        Account(String owner, String graph, Deadline deadline) {
-            this.owner = owner;
+        Account(Job job, String graph, Deadline deadline) {
+            this.job = job;
+            this.owner = job.owner;
             this.graph = graph;
             this.deadline = deadline;
         }
@@ -166,9 +192,14 @@ public final class WorkScheduler {
         public void close() {
             leave();
             if (taken > 0) {
-                pool.give(owner, taken);
-                taken = 0;
+                give(taken);
             }
+        }
+
+        private void give(long bytes) {
+            job.taken.addAndGet(-bytes);
+            pool.give(owner, bytes);
+            taken -= bytes;
         }
 
         @Override
@@ -179,7 +210,11 @@ public final class WorkScheduler {
             long missing = needed + bytes - STEP_BYTES - taken;
             if (missing > 0) {
                 long more = Math.ceilDiv(missing, STEP_BYTES) * STEP_BYTES;
+                if (job.taken.get() + more > pool.share()) {
+                    throw ResourceAccount.exceeded(pool.share());
+                }
                 pool.take(owner, more);
+                job.taken.addAndGet(more);
                 taken += more;
             }
             needed += bytes;
@@ -190,8 +225,7 @@ public final class WorkScheduler {
             needed -= bytes;
             long spare = taken - needed - STEP_BYTES;
             if (spare > STEP_BYTES) {
-                pool.give(owner, spare);
-                taken -= spare;
+                give(spare);
             }
         }
 
@@ -217,7 +251,7 @@ public final class WorkScheduler {
             if (!isLong || !slots.tryEnter()) {
                 return false;
             }
-            var account = new Account(owner, graph, deadline);
+            var account = new Account(job, graph, deadline);
             account.hasSlot = true;
             account.sliceBegan = clock.nanos();
             helpers.increment();

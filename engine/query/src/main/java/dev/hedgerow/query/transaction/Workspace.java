@@ -94,16 +94,20 @@ public final class Workspace implements AutoCloseable {
     public record Outcome<T>(T result, Optional<Committed> commit) {}
 
     /**
-     * @param owner the token whose working memory it uses
+     * @param job whose working memory it uses
      */
     public Workspace(
-            Shared shared, Graph graph, String branch, boolean isSerializable, String owner) {
+            Shared shared,
+            Graph graph,
+            String branch,
+            boolean isSerializable,
+            WorkScheduler.Job job) {
         this.shared = shared;
         this.graph = graph;
         this.branch = new WriteTurns.Branch(graph.id(), branch);
         this.isSerializable = isSerializable;
         this.claims = graph.uniqueClaims();
-        this.memory = shared.scheduler().lease(owner);
+        this.memory = shared.scheduler().lease(job);
         this.locks = shared.locks().open(this.branch);
     }
 
@@ -208,7 +212,11 @@ public final class Workspace implements AutoCloseable {
     public <T> T run(Supplier<Draft<T>> execution, WaitLimit limit) {
         Draft<T> draft = locked(execution, limit, true).orElseThrow();
         if (draft instanceof Draft.Executed<T> executed) {
-            claims.check(branch.name(), current().schema(), executed.changes().rows());
+            claims.check(
+                    branch.name(),
+                    current().commit(),
+                    current().schema(),
+                    executed.changes().rows());
             accept(executed);
         }
         locks.endStatement();
@@ -401,6 +409,9 @@ public final class Workspace implements AutoCloseable {
         }
         if (outcome instanceof WriteOutcome.Conflict || isWorthAnotherAttempt(outcome)) {
             return Optional.empty();
+        }
+        if (outcome instanceof WriteOutcome.Rejected) {
+            claims.requireStillFree(branch.name());
         }
         Committed committed = outcome.orThrow();
         shared.versions().adopt(graph, branch.name(), current(), committed);

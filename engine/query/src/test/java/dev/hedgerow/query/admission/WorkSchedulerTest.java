@@ -94,7 +94,7 @@ class WorkSchedulerTest {
     private void holding(String owner, long bytes, Runnable meanwhile) {
         var _ =
                 scheduler.runWithoutSlot(
-                        owner,
+                        new WorkScheduler.Job(owner),
                         account -> {
                             account.reserve(bytes);
                             meanwhile.run();

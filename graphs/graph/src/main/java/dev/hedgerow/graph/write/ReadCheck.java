@@ -95,6 +95,12 @@ public final class ReadCheck {
             check.depend(tx, space);
         }
         BranchOverlay now = BranchOverlay.snapshot(graph, branch, tx);
+        if (branch.created().isAfter(check.at)
+                && !now.head().equals(check.at)
+                && now.get(keys -> keys.commit(check.at)).isEmpty()) {
+            // the statement read a deleted branch of the same name
+            throw new WriteRejected(new WriteOutcome.Conflict(now.head(), List.of(), true));
+        }
         Set<String> changed = new HashSet<>();
         var _ =
                 History.eachChangedSince(

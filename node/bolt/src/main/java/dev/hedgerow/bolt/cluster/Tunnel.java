@@ -1,12 +1,12 @@
 package dev.hedgerow.bolt.cluster;
 
 import dev.hedgerow.bolt.cluster.TunnelRequest.Operation;
+import dev.hedgerow.bolt.packstream.PackStreamWriter;
 import dev.hedgerow.bolt.session.Link;
 import dev.hedgerow.bolt.session.Login;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
@@ -96,13 +96,9 @@ public final class Tunnel implements AutoCloseable {
         if (reply.length == 1) {
             return;
         }
-        ByteBuffer chunks = ByteBuffer.wrap(reply).position(1);
-        while (chunks.hasRemaining()) {
-            int size = chunks.getShort() & 0xFFFF;
-            chunks.position(chunks.position() + size);
-            isInMessage = size > 0;
-        }
-        responses.accept(Arrays.copyOfRange(reply, 1, reply.length));
+        byte[] chunks = Arrays.copyOfRange(reply, 1, reply.length);
+        isInMessage = PackStreamWriter.endsInMessage(chunks);
+        responses.accept(chunks);
     }
 
     /** Whether only a part of a response has been passed on. */

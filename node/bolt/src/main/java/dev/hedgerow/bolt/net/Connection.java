@@ -1,6 +1,7 @@
 package dev.hedgerow.bolt.net;
 
 import dev.hedgerow.bolt.cluster.Members;
+import dev.hedgerow.bolt.packstream.PackStreamWriter;
 import dev.hedgerow.bolt.session.Inbox;
 import dev.hedgerow.bolt.session.Link;
 import dev.hedgerow.bolt.session.Session;
@@ -12,9 +13,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -42,7 +45,12 @@ final class Connection extends ByteToMessageDecoder implements Link {
 
     private volatile State state = State.ANONYMOUS;
     private volatile long idleSince;
-    private ChannelFuture lastWrite;
+    private volatile Write last;
+
+    /**
+     * @param isInMessage whether it ends inside a message, which an empty chunk would end
+     */
+    private record Write(ChannelFuture future, boolean isInMessage) {}
 
     /**
      * @param ended is called when its session has ended
@@ -54,7 +62,7 @@ final class Connection extends ByteToMessageDecoder implements Link {
         this.inbox = new Inbox(clock, channel.config()::setAutoRead);
         this.ended = ended;
         this.idleSince = clock.nanos();
-        this.lastWrite = channel.newSucceededFuture();
+        this.last = new Write(channel.newSucceededFuture(), false);
     }
 
     void start() {
@@ -67,6 +75,26 @@ final class Connection extends ByteToMessageDecoder implements Link {
                 context.environment()
                         .threads()
                         .start("bolt", new Session(context, inbox, this, driver));
+        long period = context.settings().limits().silence().toNanos() / 4;
+        var timer =
+                channel.eventLoop()
+                        .scheduleWithFixedDelay(
+                                this::keepAlive, period, period, TimeUnit.NANOSECONDS);
+        var _ = channel.closeFuture().addListener(_ -> timer.cancel(false));
+    }
+
+    /**
+     * Sends Bolt's {@code NOOP} chunk. It runs on the event loop, so a write that the session
+     * begins meanwhile follows it.
+     */
+    private void keepAlive() {
+        Write write = last;
+        if (inbox.isBusy()
+                && write.future().isDone()
+                && !write.isInMessage()
+                && channel.isWritable()) {
+            var _ = channel.writeAndFlush(Unpooled.copyShort(0));
+        }
     }
 
     @Override
@@ -139,11 +167,14 @@ final class Connection extends ByteToMessageDecoder implements Link {
         if (!awaitLastWrite()) {
             return false;
         }
-        lastWrite = channel.writeAndFlush(Unpooled.wrappedBuffer(chunks));
+        ChannelPromise promise = channel.newPromise();
+        last = new Write(promise, PackStreamWriter.endsInMessage(chunks));
+        var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(chunks), promise);
         return true;
     }
 
     private boolean awaitLastWrite() {
+        ChannelFuture lastWrite = last.future();
         if (!lastWrite.isDone()) {
             var _ = lastWrite.addListener(_ -> wake());
             Deadline deadline = clock.deadline(context.settings().limits().transfer());

@@ -67,6 +67,10 @@ public final class PackStreamWriter {
             room();
             closeChunk();
             out.putShort((short) 0);
+            if (isPartlySent) {
+                // no keep-alive chunk can be sent before the rest
+                flush();
+            }
             isPartlySent = false;
             isWritten = true;
         } finally {
@@ -83,6 +87,17 @@ public final class PackStreamWriter {
      */
     public boolean isBroken() {
         return isPartlySent;
+    }
+
+    /** Whether some whole chunks end before their last message does. */
+    public static boolean endsInMessage(byte[] chunks) {
+        int size = 0;
+        for (var in = ByteBuffer.wrap(chunks);
+                in.hasRemaining();
+                in.position(in.position() + size)) {
+            size = in.getShort() & 0xFFFF;
+        }
+        return size > 0;
     }
 
     /** Sends what is buffered. */

@@ -1,10 +1,22 @@
 package dev.hedgerow.bolt.session;
 
-/** The client of an open transaction has sent nothing in time. There is no request to answer. */
+import dev.hedgerow.kernel.HedgerowException;
+
+/** An open transaction has ended between two requests. There is no request to answer. */
 final class Expired extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    Expired() {
-        super("the transaction is idle", null, false, false);
+    private final HedgerowException reason;
+
+    /**
+     * @param reason the answer to the next request
+     */
+    Expired(HedgerowException reason) {
+        super("the transaction has ended", null, false, false);
+        this.reason = reason;
+    }
+
+    HedgerowException reason() {
+        return reason;
     }
 }

@@ -30,6 +30,7 @@ public final class Inbox {
     private boolean isAtReset;
     private boolean hasEnded;
     private boolean isAborted;
+    private boolean isWaiting = true;
     private int resets;
     private Cancellation cancellation = new Cancellation();
 
@@ -96,6 +97,7 @@ public final class Inbox {
     byte @Nullable [] take(@Nullable Deadline deadline) {
         lock.lock();
         try {
+            isWaiting = true; // until a chunk comes, also across deadlines
             while (chunks.isEmpty()) {
                 if (hasEnded) {
                     throw new Disconnected();
@@ -110,10 +112,16 @@ public final class Inbox {
             }
             byte[] chunk = chunks.remove();
             count(-chunk.length - CHUNK_OVERHEAD);
+            isWaiting = false;
             return chunk;
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Whether the session works on a request, and does not wait for its client. */
+    public boolean isBusy() {
+        return read(() -> !isWaiting);
     }
 
     boolean isEmpty() {

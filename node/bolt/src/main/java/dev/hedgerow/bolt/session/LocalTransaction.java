@@ -11,6 +11,7 @@ import dev.hedgerow.query.QueryStream;
 import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.CypherUseCases.Database;
 import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.session.Watchdog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -46,6 +47,9 @@ final class LocalTransaction implements OpenTransaction {
     private long demand;
 
     private boolean discards;
+
+    /** Whether the last request can be younger than the last check of the transaction. */
+    private boolean hasWaited;
 
     /**
      * What the first request of a transaction asks for.
@@ -118,14 +122,17 @@ final class LocalTransaction implements OpenTransaction {
 
     @Override
     public Request next() {
-        Request request =
-                wire.next(
-                        Link.State.IN_TRANSACTION,
-                        deadline.min(clock.deadline(context.settings().limits().idle())));
-        if (request == null) {
-            throw new Expired();
-        }
-        return request;
+        Deadline end = deadline.min(clock.deadline(context.settings().limits().idle()));
+        hasWaited |= !wire.hasRequest();
+        do {
+            Request request =
+                    wire.next(
+                            Link.State.IN_TRANSACTION, end.min(clock.deadline(Watchdog.INTERVAL)));
+            if (request != null) {
+                return request;
+            }
+        } while (!end.passed(clock) && transaction.ended().isEmpty());
+        throw new Expired(transaction.ended().orElseGet(Session::timedOut));
     }
 
     @Override
@@ -135,7 +142,8 @@ final class LocalTransaction implements OpenTransaction {
             case RUN -> run(request);
             case PULL, DISCARD -> pull(request);
             case COMMIT -> {
-                transaction.commit(principal(), left());
+                authenticate();
+                transaction.commit(left());
                 wire.success(bookmark());
                 return Link.State.READY;
             }
@@ -150,8 +158,18 @@ final class LocalTransaction implements OpenTransaction {
                 : Link.State.IN_TRANSACTION;
     }
 
-    private Principal principal() {
-        return context.useCases().accessTokens().caller(login.token());
+    /** The token can be a browser's session, which ends before its account. */
+    private void authenticate() {
+        var _ = context.useCases().accessTokens().caller(login.token());
+    }
+
+    /** A {@code PULL} that was pipelined behind its {@code RUN} shares the check of that. */
+    private void checkBeforeRows() {
+        if (hasWaited) {
+            hasWaited = false;
+            transaction.checkResult();
+            authenticate();
+        }
     }
 
     private Duration left() {
@@ -177,10 +195,12 @@ final class LocalTransaction implements OpenTransaction {
         }
         long begun = clock.nanos();
         String cypher = Options.typed(request.fields().getFirst(), String.class, "the query");
-        Principal principal = start.settings().isAutoCommit() ? start.principal() : principal();
+        if (!start.settings().isAutoCommit()) {
+            authenticate();
+        }
+        hasWaited = false;
         CypherUseCases.Statement statement =
                 transaction.run(
-                        principal,
                         cypher,
                         Options.of(request.fields().get(1), "the parameters").entries(),
                         left());
@@ -225,7 +245,6 @@ final class LocalTransaction implements OpenTransaction {
             execute(result);
             return;
         }
-        var _ = principal();
         while (demand != 0 && !buffer.isEmpty()) {
             send(buffer.remove());
         }
@@ -240,7 +259,7 @@ final class LocalTransaction implements OpenTransaction {
 
     private void execute(Result result) {
         try {
-            result.summary = result.statement.stream().run(rows -> offerAll(result, rows));
+            result.summary = transaction.read(result.statement, rows -> offerAll(result, rows));
         } catch (Unwanted unwanted) {
             if (!unwanted.isDiscarded) {
                 remove(result);
@@ -289,6 +308,7 @@ final class LocalTransaction implements OpenTransaction {
 
     private void send(List<@Nullable Object> row) {
         if (!discards) {
+            checkBeforeRows();
             wire.record(row);
         }
         demand -= demand == ALL ? 0 : 1;
@@ -300,8 +320,6 @@ final class LocalTransaction implements OpenTransaction {
         Request next = next();
         boolean pulls = next.kind() == Request.Kind.PULL || next.kind() == Request.Kind.DISCARD;
         if (pulls && !wire.isInterrupted() && target(next).equals(result)) {
-            // a long result ends with its token
-            var _ = principal();
             want(next);
             return;
         }

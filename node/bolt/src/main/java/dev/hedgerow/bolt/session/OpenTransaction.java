@@ -12,7 +12,7 @@ interface OpenTransaction extends AutoCloseable {
     /**
      * Waits for the next request.
      *
-     * @throws Expired if the transaction is idle for too long
+     * @throws Expired if the transaction is idle for too long, or has lost what it depends on
      */
     Request next();
 

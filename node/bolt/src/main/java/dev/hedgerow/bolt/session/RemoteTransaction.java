@@ -16,6 +16,7 @@ final class RemoteTransaction implements OpenTransaction {
     private final Wire wire;
     private final Tunnel tunnel;
     private final boolean isAutoCommit;
+    private final boolean mayWrite;
     private final Cancellation cancellation;
     private final Clock clock;
     private final Duration idle;
@@ -24,11 +25,13 @@ final class RemoteTransaction implements OpenTransaction {
             Wire wire,
             Tunnel tunnel,
             boolean isAutoCommit,
+            boolean mayWrite,
             Cancellation cancellation,
             Session.Context context) {
         this.wire = wire;
         this.tunnel = tunnel;
         this.isAutoCommit = isAutoCommit;
+        this.mayWrite = mayWrite;
         this.cancellation = cancellation;
         this.clock = context.environment().clock();
         this.idle = context.settings().limits().idle();
@@ -46,7 +49,7 @@ final class RemoteTransaction implements OpenTransaction {
             }
             tunnel.keepAlive();
         }
-        throw new Expired();
+        throw new Expired(Session.timedOut());
     }
 
     @Override
@@ -62,7 +65,7 @@ final class RemoteTransaction implements OpenTransaction {
             if (e.failure() == Failure.CANCELLED) {
                 throw e;
             }
-            throw isAutoCommit || isCommit
+            throw mayWrite && (isAutoCommit || isCommit)
                     ? HedgerowException.of(
                             Failure.OUTCOME_UNKNOWN,
                             "The member that writes this graph did not answer, so the transaction may or may not be committed. Read the graph to find out: "

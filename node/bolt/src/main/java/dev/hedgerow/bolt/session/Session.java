@@ -130,9 +130,9 @@ public final class Session implements Runnable {
             }
             handle(request);
             return true;
-        } catch (Expired _) {
+        } catch (Expired e) {
             endTransaction();
-            pending = timedOut();
+            pending = e.reason();
             return true;
         } catch (HedgerowException e) {
             return fail(e);
@@ -234,7 +234,14 @@ public final class Session implements Runnable {
                                 "connection_id",
                                 "bolt-" + new Ids(context.environment()).body(),
                                 "hints",
-                                Map.of()));
+                                Map.of(
+                                        "connection.recv_timeout_seconds",
+                                        Math.max(
+                                                1,
+                                                context.settings()
+                                                        .limits()
+                                                        .silence()
+                                                        .toSeconds()))));
         hello = first;
     }
 
@@ -337,14 +344,21 @@ public final class Session implements Runnable {
                                             context.useCases().fleet().link(),
                                             other.cell(),
                                             user,
-                                            context.environment()));
+                                            context.environment()),
+                                    mayWrite(principal, options));
                 };
         transaction = opened;
         enter(opened.handle(request));
     }
 
-    private OpenTransaction through(Tunnel tunnel) {
-        return new RemoteTransaction(wire, tunnel, isAutoCommit, inbox.cancellation(), context);
+    private OpenTransaction through(Tunnel tunnel, boolean mayWrite) {
+        return new RemoteTransaction(
+                wire, tunnel, isAutoCommit, mayWrite, inbox.cancellation(), context);
+    }
+
+    private static boolean mayWrite(Principal principal, Options options) {
+        return !options.string("mode").equals(Optional.of("r"))
+                && principal.right().includes(AccessLevel.WRITE);
     }
 
     private OpenTransaction inCell(
@@ -359,14 +373,12 @@ public final class Session implements Runnable {
                         timeout,
                         Login.hidesWarnings(options, user.hidesWarnings()));
         boolean mayWrite =
-                !settings.isReadOnly()
-                        && database.at() instanceof ViewAddress.Head
-                        && principal.right().includes(AccessLevel.WRITE);
+                mayWrite(principal, options) && database.at() instanceof ViewAddress.Head;
         boolean isAtWriter = client instanceof Client.Member member && !member.isOfOtherCell();
         return context.members()
                 .filter(_ -> mayWrite && !isAtWriter)
                 .flatMap(members -> members.toWriter(database.graph().id(), user))
-                .map(this::through)
+                .map(tunnel -> through(tunnel, true))
                 .orElseGet(
                         () -> new LocalTransaction(context, wire, account, user, database, start));
     }

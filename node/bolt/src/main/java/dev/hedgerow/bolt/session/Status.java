@@ -65,6 +65,7 @@ final class Status {
                     context.containsKey("deadlock")
                             ? "TransientError.Transaction.DeadlockDetected"
                             : "TransientError.Transaction.Outdated";
+            case PRECONDITION_FAILED -> "TransientError.Transaction.Outdated";
             case LOCKED -> "TransientError.Transaction.LockAcquisitionTimeout";
             case NOT_READY,
                     SHUTTING_DOWN,
@@ -73,6 +74,7 @@ final class Status {
                     NO_CAPACITY,
                     MOVED,
                     BEHIND,
+                    STALE_EPOCH,
                     DISK_FULL ->
                     "TransientError.General.DatabaseUnavailable";
             case GRAPH_NOT_FOUND, BRANCH_NOT_FOUND, COMMIT_NOT_FOUND, HISTORY_GONE ->
@@ -88,10 +90,21 @@ final class Status {
                     context.containsKey("readOnly")
                             ? "ClientError.Statement.AccessMode"
                             : "ClientError.Statement.ArgumentError";
-            default ->
-                    failure.failure().kind().ours()
-                            ? "DatabaseError.General.UnknownError"
-                            : "ClientError.Statement.SemanticError";
+            case CORRUPT, INPUT_OUTPUT, INTERNAL -> "DatabaseError.General.UnknownError";
+            case INVALID_CONFIGURATION,
+                    NOT_FOUND,
+                    ENTITY_NOT_FOUND,
+                    OPERATION_NOT_FOUND,
+                    INSTANCE_NOT_FOUND,
+                    VOLUME_NOT_FOUND,
+                    PLACEMENT_NOT_FOUND,
+                    ALREADY_EXISTS,
+                    MERGE_CONFLICT,
+                    TOKEN_REUSED,
+                    TOKEN_EXPIRED,
+                    WRONG_STATE,
+                    SCHEMA_INVALID ->
+                    "ClientError.Statement.SemanticError";
         };
     }
 

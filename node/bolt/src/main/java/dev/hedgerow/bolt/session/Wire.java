@@ -150,6 +150,11 @@ final class Wire {
         return chunk;
     }
 
+    /** Whether {@link #next} would return without waiting for the client. */
+    boolean hasRequest() {
+        return returned != null || !inbox.isEmpty();
+    }
+
     boolean isInterrupted() {
         return inbox.isInterrupted();
     }

@@ -20,6 +20,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -156,5 +157,15 @@ final class PackStreamTest {
             }
         }
         assertThat(refused).isBetween(cases / 4, cases - cases / 100);
+    }
+
+    @Test
+    void messageThatIsPartlySentIsCompletedAtOnce() {
+        var sent = new ArrayList<Boolean>();
+
+        new PackStreamWriter(chunks -> sent.add(PackStreamWriter.endsInMessage(chunks)))
+                .message(0x71, "x".repeat(40_000));
+
+        assertThat(sent).containsExactly(true, false);
     }
 }

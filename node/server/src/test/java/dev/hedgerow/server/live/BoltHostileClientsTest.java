@@ -67,12 +67,14 @@ final class BoltHostileClientsTest {
     }
 
     private void openPort(int connections, Duration timeouts) {
-        port = server.openBolt(new BoltLimits(connections, 1 << 20, timeouts, timeouts, timeouts));
+        port =
+                server.openBolt(
+                        new BoltLimits(connections, 1 << 20, timeouts, timeouts, timeouts, LONG));
     }
 
     /** Only the timeout under test is short, so that no other one ends a slow step. */
     private void openPort(Duration logon, Duration idle, Duration transfer) {
-        port = server.openBolt(new BoltLimits(10, 1 << 20, logon, idle, transfer));
+        port = server.openBolt(new BoltLimits(10, 1 << 20, logon, idle, transfer, LONG));
     }
 
     private BoltSocket client() throws IOException {
@@ -210,6 +212,26 @@ final class BoltHostileClientsTest {
 
             idle.send(COMMIT);
             assertThat(idle.answer()).isEqualTo("TransactionTimedOut");
+        }
+    }
+
+    @Test
+    void driverGetsAReceiveTimeoutAndKeepAliveChunksWhileItWaits() throws IOException {
+        port =
+                server.openBolt(
+                        new BoltLimits(10, 1 << 20, LONG, LONG, LONG, Duration.ofSeconds(1)));
+        try (var fresh = new BoltSocket(port);
+                BoltSocket holder = holder();
+                BoltSocket waiter = client()) {
+            var _ = fresh.handshake(0x0405);
+            fresh.send(HELLO, Map.of());
+            assertThat(fresh.metadata()).asString().contains("{connection.recv_timeout_seconds=1}");
+
+            waiter.run(LOCK, -1);
+            assertThat(List.of(waiter.isKeptAlive(), waiter.isKeptAlive())).containsOnly(true);
+
+            holder.send(COMMIT);
+            assertThat(waiter.answers(2)).isEqualTo("SUCCESS SUCCESS");
         }
     }
 

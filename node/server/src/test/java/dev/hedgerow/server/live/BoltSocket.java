@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A connection that sends what no driver would. */
 final class BoltSocket implements AutoCloseable {
@@ -80,7 +81,9 @@ final class BoltSocket implements AutoCloseable {
     String answer() {
         var message = new ByteArrayOutputStream();
         try {
-            for (int size = in.readUnsignedShort(); size > 0; size = in.readUnsignedShort()) {
+            for (int size = in.readUnsignedShort();
+                    size > 0 || message.size() == 0;
+                    size = in.readUnsignedShort()) {
                 message.writeBytes(in.readNBytes(size));
             }
         } catch (SocketTimeoutException e) {
@@ -97,6 +100,22 @@ final class BoltSocket implements AutoCloseable {
                         ((Map<?, ?>) Objects.requireNonNull(failure.fields().getFirst()))
                                 .get("code"))
                 .replaceAll(".*\\.", "");
+    }
+
+    /** Reads the header of a chunk, and returns whether it is a keep-alive chunk. */
+    boolean isKeptAlive() throws IOException {
+        return in.readUnsignedShort() == 0;
+    }
+
+    /** The metadata of the next response, which has one chunk. */
+    @Nullable Object metadata() throws IOException {
+        int size;
+        do {
+            size = in.readUnsignedShort();
+        } while (size == 0);
+        byte[] chunk = in.readNBytes(size);
+        in.skipNBytes(2);
+        return PackStreamReader.read(chunk, _ -> {}).fields().getFirst();
     }
 
     String answers(int count) {

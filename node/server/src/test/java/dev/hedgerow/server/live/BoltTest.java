@@ -6,14 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.service.CypherUseCases;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -29,6 +34,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.neo4j.driver.AccessMode;
 import org.neo4j.driver.Bookmark;
 import org.neo4j.driver.Config;
@@ -366,14 +374,11 @@ final class BoltTest {
     @Test
     void deadlockAndConflictAreTransient() throws Exception {
         rows(admin, "CREATE (:A), (:B)");
-        var serializable =
-                TransactionConfig.builder()
-                        .withMetadata(Map.of("isolation", "serializable"))
-                        .build();
+
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
                 Session one = admin.session();
                 Session two = admin.session()) {
-            Transaction older = one.beginTransaction(serializable);
+            Transaction older = one.beginTransaction(isolated("serializable"));
             Transaction younger = two.beginTransaction();
             rows(older, "MATCH (a:A) SET a.n = COUNT { (:C) }");
             rows(younger, "MATCH (b:B) SET b.n = 2");
@@ -477,6 +482,200 @@ final class BoltTest {
                             catchThrowable(
                                     own.connect(tls, "neo4j", secure.token())::verifyConnectivity))
                     .isNotNull();
+        }
+    }
+
+    @Test
+    void commandsOfATransactionSeeEachOtherAndAreOneCommit() {
+        rows(admin, "CREATE CONSTRAINT person FOR (p:Person) REQUIRE p.id IS UNIQUE");
+        int commits = server.get(path + "/commits").json().get("commits").size();
+        String names = "SHOW INDEXES YIELD name, properties";
+        String expected = "[[\"names\", [\"name\"]], [\"person\", [\"id\", \"land\"]]]";
+        for (String isolation : List.of("serializable", "read committed")) {
+            try (Session session = admin.session();
+                    Transaction transaction = session.beginTransaction(isolated(isolation))) {
+                rows(transaction, "DROP CONSTRAINT person");
+                rows(
+                        transaction,
+                        "CREATE CONSTRAINT person FOR (p:Person) REQUIRE (p.id, p.land) IS UNIQUE");
+                rows(transaction, "CREATE INDEX names FOR (p:Person) ON p.name");
+                rows(transaction, "CREATE INDEX towns FOR (p:Person) ON p.town");
+                rows(transaction, "DROP INDEX towns");
+
+                assertThat(rows(transaction, names)).isEqualTo(expected);
+                assertThat(rows(transaction, "MATCH (p:Person {name: 'Ada'}) RETURN p"))
+                        .isEqualTo("[]");
+                assertThat(rows(admin, names)).isEqualTo("[[\"person\", [\"id\"]]]");
+                if (!isolation.equals("serializable")) {
+                    transaction.commit();
+                }
+            }
+        }
+
+        assertThat(rows(admin, names)).isEqualTo(expected);
+        assertThat(server.get(path + "/commits").json().get("commits")).hasSize(commits + 1);
+    }
+
+    private static TransactionConfig isolated(String level) {
+        return TransactionConfig.builder().withMetadata(Map.of("isolation", level)).build();
+    }
+
+    @Test
+    void failedCommitKeepsNoneOfItsCommands() {
+        rows(admin, "CREATE CONSTRAINT by_id FOR (p:Person) REQUIRE p.id IS UNIQUE");
+        rows(admin, "CREATE (:Person {id: 1, mail: 'a'}), (:Person {id: 2, mail: 'a'})");
+        try (Session session = admin.session();
+                Transaction transaction = session.beginTransaction()) {
+            rows(transaction, "DROP CONSTRAINT by_id");
+            rows(transaction, "CREATE CONSTRAINT by_mail FOR (p:Person) REQUIRE p.mail IS UNIQUE");
+
+            assertThat(code(transaction::commit))
+                    .isEqualTo("DatabaseError.Schema.ConstraintCreationFailed");
+        }
+
+        assertThat(rows(admin, "SHOW CONSTRAINTS YIELD name")).isEqualTo("[[\"by_id\"]]");
+        assertThat(code(() -> rows(admin, "CREATE (:Person {id: 1})")))
+                .isEqualTo("ClientError.Schema.ConstraintValidationFailed");
+    }
+
+    @Test
+    void createDatabaseIsTheOnlyStatementOfItsTransaction() {
+        String create = "CREATE DATABASE `%s@new`".formatted(graph);
+        try (Session session = admin.session()) {
+            for (String other : List.of("RETURN 1", "CREATE INDEX FOR (a:A) ON (a.k)", create)) {
+                for (List<String> both : List.of(List.of(create, other), List.of(other, create))) {
+                    assertThat(
+                                    code(() ->
+                                            session.executeWriteWithoutResult(
+                                                    tx -> both.forEach(each -> rows(tx, each)))))
+                            .isEqualTo("ClientError.Transaction.ForbiddenDueToTransactionType");
+                }
+            }
+            session.executeWriteWithoutResult(tx -> rows(tx, create));
+        }
+
+        assertThat(on(admin, graph + "@new", "RETURN 1")).isEqualTo("[[1]]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MATCH (a:A) SET a.n = 0", "CREATE INDEX k FOR (a:A) ON (a.k)"})
+    void transactionDoesNotCommitIntoANewBranchOfTheSameName(String change) {
+        rows(admin, "CREATE (:A {n: 5})");
+        server.post(path + "/branches", Map.of("name", "draft"));
+        try (Session session = admin.session(SessionConfig.forDatabase(graph + "@draft"));
+                Transaction transaction = session.beginTransaction()) {
+            rows(transaction, change);
+            server.delete(path + "/branches/draft");
+            server.post(path + "/branches", Map.of("name", "draft"));
+
+            // the watchdog can look between the deletion and the creation
+            assertThat(code(transaction::commit))
+                    .isIn(
+                            "TransientError.Transaction.Outdated",
+                            "ClientError.Database.DatabaseNotFound");
+        }
+
+        assertThat(on(admin, graph + "@draft", "MATCH (a:A) RETURN a.n")).isEqualTo("[[5]]");
+        assertThat(on(admin, graph + "@draft", "SHOW INDEXES")).isEqualTo("[]");
+    }
+
+    @Test
+    void revocationEndsIdleAndWaitingTransactionsAndFreesTheirLocks() throws IOException {
+        rows(admin, "CREATE (:A), (:B), (:C)");
+        LiveServer.Answer token = token(Map.of("right", "write"));
+        try (Session session = admin.session();
+                Transaction holder = session.beginTransaction();
+                BoltSocket idle = begun(token.text("token"), "MATCH (a:A) SET a.n = 1");
+                BoltSocket waiting = begun(token.text("token"), "MATCH (b:B) SET b.n = 1")) {
+            rows(holder, "MATCH (c:C) SET c.n = 1");
+            waiting.run("MATCH (c:C) SET c.n = 2", -1);
+            server.awaitGauge("hedgerow.locks.waiting", 1);
+
+            server.delete("/v1/tokens/" + token.text("id"));
+
+            assertThat(waiting.answer()).isEqualTo("Unauthorized");
+            server.awaitGauge("hedgerow.transactions.open", 1);
+            rows(holder, "MATCH (n) SET n.n = 3");
+            idle.send(BoltSocket.COMMIT);
+            assertThat(idle.answer()).isEqualTo("Unauthorized");
+        }
+    }
+
+    /** An open transaction after one statement without rows. */
+    private BoltSocket begun(String token, String cypher) throws IOException {
+        BoltSocket client = BoltSocket.loggedOn(port, token);
+        client.send(
+                BoltSocket.BEGIN,
+                Map.of("db", graph, "tx_metadata", Map.of("isolation", "serializable")));
+        client.run(cypher, -1);
+        assertThat(client.answers(3)).isEqualTo("SUCCESS SUCCESS SUCCESS");
+        return client;
+    }
+
+    /** An auto-commit statement of whose rows the client has so many. */
+    private BoltSocket pulled(String cypher, int rows) throws IOException {
+        BoltSocket client = BoltSocket.loggedOn(port, server.token());
+        client.send(BoltSocket.RUN, cypher, Map.of(), Map.of("db", graph));
+        if (rows > 0) {
+            client.send(BoltSocket.PULL, Map.of("n", (long) rows));
+        }
+        assertThat(client.answers(rows == 0 ? 1 : rows + 2)).endsWith("SUCCESS");
+        return client;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"erasure, Outdated", "purge, DatabaseNotFound"})
+    void transactionsAndOpenResultsReadNothingAfterAnErasure(String kind, String code)
+            throws IOException {
+        rows(admin, "CREATE (:A {name: 'Ada'}), (:A {name: 'Bob'})");
+        String id =
+                server.post(
+                                path + "/query",
+                                Map.of("cypher", "MATCH (a {name: 'Ada'}) RETURN elementId(a)"))
+                        .json()
+                        .at("/rows/0/0")
+                        .asString();
+        String read = "MATCH (a:A) RETURN a.name";
+        var useCases = server.node().useCases();
+        var request =
+                new CypherUseCases.Request(
+                        "main",
+                        new QueryRequest(
+                                read,
+                                Map.of(),
+                                Optional.empty(),
+                                QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofMinutes(2))),
+                        true,
+                        Optional.empty(),
+                        Optional.empty());
+        var stream =
+                useCases.cypher().stream(
+                        useCases.accessTokens().caller(server.token()), graph, request)
+                        .orElseThrow()
+                        .stream();
+        try (BoltSocket snapshot = begun(server.token(), "MATCH (n:None) RETURN n");
+                BoltSocket unread = pulled(read, 0);
+                BoltSocket partly = pulled(read, 1);
+                BoltSocket written = pulled("MATCH (a:A) SET a.n = 1 RETURN a.name", 1)) {
+            LiveServer.Answer erasure =
+                    kind.equals("purge")
+                            ? server.delete(path + "?purge=true")
+                            : server.post(
+                                    path + "/erase", Map.of("type", "Node", "key", List.of(id)));
+            assertThat(erasure.status()).as(erasure.body()).isEqualTo(202);
+            assertThat(server.ended(erasure.text("id")).get("state").asString())
+                    .isEqualTo("succeeded");
+
+            snapshot.run(read, -1);
+            Stream.of(unread, partly, written)
+                    .forEach(each -> each.send(BoltSocket.PULL, Map.of("n", -1L)));
+
+            assertThat(Stream.of(snapshot, unread, partly).map(BoltSocket::answer))
+                    .containsOnly(code);
+            // it has committed, so it must not be repeated
+            assertThat(written.answer()).isEqualTo("SemanticError");
+            assertThat(catchThrowable(() -> stream.run(_ -> {})))
+                    .isInstanceOf(HedgerowException.class);
         }
     }
 }

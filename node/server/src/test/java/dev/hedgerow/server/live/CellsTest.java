@@ -98,7 +98,7 @@ class CellsTest {
     }
 
     @Test
-    void mcpBoltAndStreamsReachAnotherCell() {
+    void mcpBoltAndStreamsReachAnotherCell() throws IOException {
         fleet.create("shop", "east");
         String rows =
                 IntStream.range(0, 20_000)
@@ -116,10 +116,10 @@ class CellsTest {
 
         control.openBolt(BoltLimits.DEFAULT);
         fleet.cell("east").openBolt(BoltLimits.DEFAULT);
+        int port = west.openBolt(BoltLimits.DEFAULT);
         try (var driver =
                         GraphDatabase.driver(
-                                "neo4j://127.0.0.1:" + west.openBolt(BoltLimits.DEFAULT),
-                                AuthTokens.bearer(west.token()));
+                                "neo4j://127.0.0.1:" + port, AuthTokens.bearer(west.token()));
                 var session = driver.session(SessionConfig.forDatabase("shop"))) {
             session.executeWriteWithoutResult(tx -> tx.run("CREATE (:Town {code: 'bolt'})"));
             assertThat(session.run("MATCH (t:Town) RETURN t").list()).hasSize(20_002);
@@ -128,6 +128,16 @@ class CellsTest {
         assertThat(fleet.cellOf("second")).isNotEqualTo("east");
         assertThat(overMcp("MATCH (t:Town) RETURN count(t)")).contains("[[20002]]");
         assertThat(overMcp("MATCH (t:Twon) RETURN t")).contains("cypher_invalid");
+
+        try (var reader = BoltSocket.loggedOn(port, west.token())) {
+            reader.send(BoltSocket.RUN, "RETURN 1", Map.of(), Map.of("db", "shop", "mode", "r"));
+            assertThat(reader.answer()).isEqualTo("SUCCESS");
+            fleet.cell("east").closeBolt();
+            reader.send(BoltSocket.PULL, Map.of("n", -1L));
+            assertThat(reader.answer())
+                    .as("a read has no unknown outcome")
+                    .isEqualTo("DatabaseUnavailable");
+        }
     }
 
     private String overMcp(String cypher) {

@@ -152,4 +152,25 @@ class FleetFaultsTest {
 
         assertThat(move.get("state").asString()).isEqualTo("failed");
     }
+
+    @Test
+    void openResultOutlastsAMoveUntilAnErasureFollows() throws IOException {
+        fleet.create("shop", "west");
+        LiveFleet.query(west, "shop", "CREATE (:Town {code: 'a'}), (:Town {code: 'b'})");
+        try (var reader = BoltSocket.loggedOn(bolt, west.token())) {
+            reader.send(
+                    BoltSocket.RUN, "MATCH (t:Town) RETURN t.code", Map.of(), Map.of("db", "shop"));
+            assertThat(reader.answer()).isEqualTo("SUCCESS");
+
+            west.ended(west.post("/v1/moves", Map.of("graph", "shop", "to", "east")).text("id"));
+            reader.send(BoltSocket.PULL, Map.of("n", 1L));
+            assertThat(reader.answers(2)).isEqualTo("RECORD SUCCESS");
+
+            west.ended(
+                    west.post("/v1/graphs/shop/erase", Map.of("type", "Town", "key", List.of("b")))
+                            .text("id"));
+            reader.send(BoltSocket.PULL, Map.of("n", -1L));
+            assertThat(reader.answer()).isEqualTo("DatabaseUnavailable");
+        }
+    }
 }

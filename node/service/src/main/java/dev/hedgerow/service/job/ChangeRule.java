@@ -1,8 +1,6 @@
 package dev.hedgerow.service.job;
 
-import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
@@ -27,8 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Operation for {@code CREATE} and {@code DROP} of an index or constraint. It edits the schema that
- * the branch has when its turn comes, so concurrent commands queue and none undoes another.
+ * Operation for {@code CREATE} and {@code DROP} of indexes and constraints. It edits the schema
+ * that the branch has when its turn comes, so concurrent commands queue and none undoes another.
  */
 public final class ChangeRule implements OperationType<ChangeRule.Request> {
     private static final Duration WAIT_MAX = Duration.ofMinutes(30);
@@ -47,31 +45,20 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
     }
 
     /** The stored request. */
-    public record Request(String graph, String branch, RuleEdit edit) {}
+    public record Request(String graph, String branch, List<RuleEdit> edits) {}
 
     /**
-     * Executes a command, and returns when the rule holds. One that changes nothing is a read, so
-     * it also works on a protected branch or a commit.
+     * Checks that the caller may make edits that change the schema, and returns the branch.
      *
      * @param mayWrite false if the request only reads
-     * @param dryRun whether it is only checked, without a look at the rows
-     * @return whether it changes the schema
-     * @throws HedgerowException those of {@link RuleEdit#applyTo}; FORBIDDEN; DEADLINE_EXCEEDED
-     *     while the operation continues
+     * @throws HedgerowException INVALID_REQUEST; FORBIDDEN; LIMIT_EXCEEDED above the tenant's quota
      */
-    public boolean apply(
+    public String authorize(
             Principal principal,
             Graph graph,
             ViewAddress at,
-            SchemaRule.Command command,
-            boolean mayWrite,
-            boolean dryRun) {
-        RuleEdit edit = RuleEdit.of(command);
-        try (GraphView view = graph.view(at)) {
-            if (edit.applyTo(view.schema()).isEmpty()) {
-                return false;
-            }
-        }
+            List<RuleEdit> edits,
+            boolean mayWrite) {
         if (!mayWrite || !(at instanceof ViewAddress.Head(String branch))) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -85,16 +72,27 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                 authorizer
                         .change(principal, "change the schema", graph.id().value(), branch)
                         .branch(branch);
-        if (edit.added() != null && !principal.right().includes(AccessLevel.ADMINISTER)) {
+
+        if (edits.stream().anyMatch(edit -> edit.added() != null)
+                && !principal.right().includes(AccessLevel.ADMINISTER)) {
             authorizer.checkStorage(principal);
         }
-        if (dryRun) {
-            return true;
-        }
+        return branch;
+    }
+
+    /**
+     * Makes all edits as one commit, or none, and returns when their rules hold.
+     *
+     * @return whether they change the schema
+     * @throws HedgerowException those of {@link #authorize} and {@link RuleEdit#apply};
+     *     DEADLINE_EXCEEDED while the operation continues
+     */
+    public boolean apply(Principal principal, Graph graph, ViewAddress at, List<RuleEdit> edits) {
+        String branch = authorize(principal, graph, at, edits, true);
         OperationId id =
                 operations.enqueue(
                         this,
-                        new Request(graph.id().value(), branch, edit),
+                        new Request(graph.id().value(), branch, edits),
                         Origin.of(principal.actor(), principal.tenant()));
         return hasChanged(id, operations.await(id, WAIT_MAX));
     }
@@ -156,7 +154,7 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                             return graph.changeSchema(
                                     tx,
                                     request.branch(),
-                                    request.edit().applyTo(current).orElse(current),
+                                    RuleEdit.apply(request.edits(), current).orElse(current),
                                     Optional.empty(),
                                     steps.origin().actor());
                         });

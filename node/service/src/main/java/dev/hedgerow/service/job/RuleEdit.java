@@ -40,17 +40,18 @@ public record RuleEdit(
     }
 
     /**
-     * The schema after the edit; empty if it needs none. A typed schema accepts only what it
-     * implies.
+     * The schema after the edits, in their order; empty if none has an effect. A typed schema
+     * accepts only what it implies.
      *
      * @throws HedgerowException SCHEMA_INVALID
      */
-    public Optional<Schema> applyTo(Schema schema) {
+    public static Optional<Schema> apply(List<RuleEdit> edits, Schema schema) {
         var rules = new ArrayList<>(SchemaRules.labelRules(schema));
-        if (added != null && !schema.isOpen() && isImplied(added, schema, rules)) {
-            return Optional.empty();
+        boolean changes = false;
+        for (RuleEdit edit : edits) {
+            changes |= edit.applyTo(rules, schema);
         }
-        if (!(added == null ? drop(rules) : add(added, rules))) {
+        if (!changes) {
             return Optional.empty();
         }
         if (!schema.isOpen()) {
@@ -59,6 +60,13 @@ public record RuleEdit(
                     "The graph has types, and Cypher cannot change their rules. Use 'hedgerow schema apply'");
         }
         return Optional.of(Schemas.open(rules));
+    }
+
+    private boolean applyTo(List<LabelRule> rules, Schema schema) {
+        if (added == null) {
+            return drop(rules);
+        }
+        return (schema.isOpen() || !isImplied(added, schema, rules)) && add(added, rules);
     }
 
     private static boolean isImplied(LabelRule rule, Schema schema, List<LabelRule> rules) {

@@ -86,6 +86,15 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
                                 Copies.backupsSince(tx.snapshot(), request.created()).count()));
     }
 
+    /** Whether an erasure in another cell has reached what this one had of a graph. */
+    public static boolean hasBegun(Operations operations, GraphId graph) {
+        return operations.latest(target(graph.value())).isPresent();
+    }
+
+    private static Target target(String graph) {
+        return Target.exclusive("copy", graph);
+    }
+
     /** Erases the archives of a graph, and its copies in all other cells. Returns what remains. */
     public List<String> everywhere(GraphId graph, Steps steps) {
         hibernation.deleteArchives(graph);
@@ -157,8 +166,7 @@ public final class EraseCopy implements OperationType<EraseCopy.Request> {
 
     @Override
     public List<Target> targets(Request request) {
-        return List.of(
-                Target.exclusive("copy", request.graph()), Target.exclusive("copies", "store"));
+        return List.of(target(request.graph()), Target.exclusive("copies", "store"));
     }
 
     @Override

@@ -2,12 +2,17 @@ package dev.hedgerow.service.session;
 
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.job.ChangeRule;
+import dev.hedgerow.service.job.RuleEdit;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Executes the statements of Cypher that change a schema or the catalog, for REST and Bolt. A
@@ -31,29 +36,48 @@ public final class Commands {
 
     /** Executes a command, and returns whether it has changed anything. */
     public boolean execute(Call call, Command command) {
-        return dispatch(call, command, false);
+        if (command instanceof Command.CreateDatabase create) {
+            return check(call, create)
+                    && databases.create(call.principal(), create.name(), create.ifNotExists());
+        }
+        RuleEdit edit = RuleEdit.of(command);
+        return check(call, edit, Optional.empty()).isPresent() && commit(call, List.of(edit));
     }
 
-    /** Returns whether a command would change anything now. */
-    boolean check(Call call, Command command) {
-        return dispatch(call, command, true);
-    }
-
-    private boolean dispatch(Call call, Command command, boolean isDryRun) {
-        return switch (command) {
-            case Command.CreateDatabase create -> createDatabase(call, create, isDryRun);
-            case Command.Create _, Command.Drop _ ->
-                    rules.apply(
+    /**
+     * The schema after an edit, without a look at the rows; empty if the edit has no effect. Such
+     * an edit needs no right, so it also works on a protected branch or a commit.
+     *
+     * @param pending the result of the transaction's earlier edits
+     */
+    Optional<Schema> check(Call call, RuleEdit edit, Optional<Schema> pending) {
+        Optional<Schema> edited =
+                RuleEdit.apply(List.of(edit), pending.orElseGet(() -> stored(call)));
+        if (edited.isPresent()) {
+            var _ =
+                    rules.authorize(
                             call.principal(),
                             call.graph(),
                             call.at(),
-                            command,
-                            call.mayWrite(),
-                            isDryRun);
-        };
+                            List.of(edit),
+                            call.mayWrite());
+        }
+        return edited;
     }
 
-    private boolean createDatabase(Call call, Command.CreateDatabase command, boolean isDryRun) {
+    private static Schema stored(Call call) {
+        try (GraphView view = call.graph().view(call.at())) {
+            return view.schema();
+        }
+    }
+
+    /** Makes checked edits as one commit, and returns whether they have changed anything. */
+    boolean commit(Call call, List<RuleEdit> edits) {
+        return rules.apply(call.principal(), call.graph(), call.at(), edits);
+    }
+
+    /** Returns whether the database would be created now. */
+    boolean check(Call call, Command.CreateDatabase command) {
         if (databases.exists(call.principal(), command.name())) {
             if (!command.ifNotExists()) {
                 throw Databases.existing(command.name());
@@ -63,8 +87,7 @@ public final class Commands {
         if (!call.mayWrite()) {
             throw readOnly();
         }
-        return isDryRun
-                || databases.create(call.principal(), command.name(), command.ifNotExists());
+        return true;
     }
 
     /** The failure of a write in a request that only reads. */

@@ -11,55 +11,66 @@ import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
 import dev.hedgerow.query.WriteAccess;
-import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.CypherUseCases.Database;
 import dev.hedgerow.service.CypherUseCases.Settings;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
+import dev.hedgerow.service.job.RuleEdit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction of a session. It has either writes or commands, because a command is a commit of
- * its own.
+ * The transaction of a session. It has either writes, or commands for indexes and constraints, or
+ * one {@code CREATE DATABASE}. Its commands edit a pending schema, which its statements see, and
+ * which becomes one commit.
  */
 public final class SessionTransaction implements CypherUseCases.Transaction {
     private static final int MESSAGE_MAX = 200;
     private static final int COMMANDS_MAX = 1_000;
+    private static final String UNMIXED =
+            "A transaction changes either rows, or indexes and constraints.";
+    private static final String ALONE =
+            "CREATE DATABASE must be the only statement of its transaction.";
 
     private final ServiceDependencies parts;
     private final Authorizer authorizer;
+    private final Watchdog watchdog;
+    private final Principal principal;
     private final Commands commands;
     private final Database database;
     private final Settings settings;
-    private final Consumer<Principal> requireValid;
+    private final Dependencies dependencies;
     private final GraphTransaction transaction;
-    private final List<Command> deferred = new ArrayList<>();
+    private final List<RuleEdit> edits = new ArrayList<>();
+    private Optional<Schema> pending = Optional.empty();
+    private Command.@Nullable CreateDatabase creation;
+    private boolean hasStatement;
+    private volatile @Nullable HedgerowException ended;
     private Optional<String> firstWrite = Optional.empty();
 
-    /**
-     * @param account the token whose memory and CPU it uses
-     * @param requireValid throws for a token that has ended; a statement in batches commits many
-     *     times
-     */
     public SessionTransaction(
             ServiceDependencies parts,
-            Authorizer authorizer,
+            Dependencies.Source source,
+            Watchdog watchdog,
             Commands commands,
+            Principal principal,
             Database database,
-            Settings settings,
-            String account,
-            Consumer<Principal> requireValid) {
-        this.requireValid = requireValid;
+            Settings settings) {
+        this.dependencies = new Dependencies(source, principal, database.graph(), database.at());
+        this.watchdog = watchdog;
+        this.principal = principal;
         this.parts = parts;
-        this.authorizer = authorizer;
+        this.authorizer = source.authorizer();
         this.commands = commands;
         this.database = database;
         this.settings = settings;
@@ -77,8 +88,9 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
                                 new GraphTransaction.Options(
                                         kind,
                                         settings.isSerializable(),
-                                        account,
+                                        principal.account(),
                                         settings.cancellation()));
+        watchdog.add(this);
     }
 
     /** The beginning of a query, as the message of its commit. */
@@ -89,15 +101,14 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
 
     @Override
     public CypherUseCases.Statement run(
-            Principal principal,
-            String cypher,
-            Map<String, @Nullable Object> parameters,
-            Duration timeout) {
+            String cypher, Map<String, @Nullable Object> parameters, Duration timeout) {
         if (!settings.isAutoCommit()) {
-            // the graph can have been deleted since the transaction began
-            var _ =
-                    authorizer.graph(
-                            principal, AccessLevel.READ, "query", database.graph().id().value());
+            check();
+            // a statement keeps its graph from hibernating
+            var _ = parts.graphs().open(database.graph().entry());
+        }
+        if (creation != null) {
+            throw forbidden(ALONE);
         }
         var request =
                 new QueryRequest(
@@ -106,53 +117,142 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
                         settings.minCommit(),
                         new QueryRequest.Limits(timeout, Integer.MAX_VALUE, Long.MAX_VALUE));
         QueryStream stream =
-                transaction.run(
-                        request,
-                        branch -> {
-                            if (firstWrite.isEmpty()) {
-                                firstWrite = Optional.of(shortened(request.withoutValues()));
-                            }
-                            return author(principal, branch);
-                        });
-        Optional<Command> applied = stream.command().filter(command -> begin(principal, command));
-        if (firstWrite.isPresent() && !deferred.isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "A transaction changes either rows, or indexes, constraints and databases. Use two transactions.",
-                    Map.of("detail", "ForbiddenDueToTransactionType"));
-        }
+                watched(() ->
+                        transaction.run(
+                                request,
+                                branch -> {
+                                    if (pending.isPresent()) {
+                                        throw forbidden(UNMIXED);
+                                    }
+                                    if (firstWrite.isEmpty()) {
+                                        firstWrite =
+                                                Optional.of(shortened(request.withoutValues()));
+                                    }
+                                    return author(branch);
+                                }));
+        dependencies.add(stream.version().epoch());
+        Optional<Command> applied = stream.command().filter(this::begin);
+        hasStatement = true;
         return new CypherUseCases.Statement(stream, applied);
     }
 
-    private Commands.Call call(Principal principal) {
+    private static HedgerowException forbidden(String sentence) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                sentence + " Use two transactions.",
+                Map.of("detail", "ForbiddenDueToTransactionType"));
+    }
+
+    private Commands.Call call() {
         return new Commands.Call(
                 principal, database.graph(), database.at(), !settings.isReadOnly());
     }
 
     /** Returns whether the command changes anything. */
-    private boolean begin(Principal principal, Command command) {
+    private boolean begin(Command command) {
         if (settings.isAutoCommit()) {
-            return commands.execute(call(principal), command);
+            return commands.execute(call(), command);
         }
-        if (deferred.size() == COMMANDS_MAX) {
+        if (command instanceof Command.CreateDatabase create) {
+            if (hasStatement) {
+                throw forbidden(ALONE);
+            }
+            creation = create;
+            return commands.check(call(), create);
+        }
+        if (edits.size() == COMMANDS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "A transaction has at most %,d commands. Use several.".formatted(COMMANDS_MAX));
         }
-        boolean changes = commands.check(call(principal), command);
-        // an earlier command can give an effect to one that has none now
-        if (changes || !deferred.isEmpty()) {
-            deferred.add(command);
+        RuleEdit edit = RuleEdit.of(command);
+        Optional<Schema> edited = commands.check(call(), edit, pending);
+        if (edited.isEmpty()) {
+            return false;
         }
-        return changes;
+        if (firstWrite.isPresent()) {
+            throw forbidden(UNMIXED);
+        }
+        edits.add(edit);
+        pending = edited;
+        transaction.useSchema(edited.get());
+        return true;
+    }
+
+    @Override
+    public QueryStream.Summary read(
+            CypherUseCases.Statement statement, Consumer<List<List<@Nullable Object>>> sink) {
+        var isFirst = new AtomicBoolean(true);
+        return watched(() ->
+                statement.stream()
+                        .run(rows -> {
+                            if (!isFirst.getAndSet(false)) {
+                                checkResult();
+                            }
+                            sink.accept(rows);
+                        }));
+    }
+
+    @Override
+    public void checkResult() {
+        try {
+            dependencies.checkResult();
+        } catch (HedgerowException e) {
+            throw reported(e);
+        }
+    }
+
+    private void check() {
+        HedgerowException reason = ended;
+        if (reason != null) {
+            throw reason;
+        }
+        dependencies.check();
+    }
+
+    /** A driver must not repeat a statement that has committed. */
+    private HedgerowException reported(HedgerowException failure) {
+        return committed().isEmpty() || failure.failure() == Failure.UNAUTHENTICATED
+                ? failure
+                : HedgerowException.causedBy(
+                        failure,
+                        Failure.WRONG_STATE,
+                        "The statement is committed, but the rest of its result cannot be read: %s. Do not repeat it."
+                                .formatted(failure.failure().sentence()));
+    }
+
+    /** Called by the watchdog. An outage or a move ends nothing here: the next request meets it. */
+    void watch() {
+        try {
+            dependencies.check();
+        } catch (HedgerowException e) {
+            if (!e.failure().kind().ours()) {
+                ended = e;
+                settings.cancellation().request();
+            }
+        }
+    }
+
+    @Override
+    public Optional<HedgerowException> ended() {
+        return Optional.ofNullable(ended).map(this::reported);
+    }
+
+    /** Reports the watchdog's reason in place of its cancellation. */
+    private <T> T watched(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (HedgerowException e) {
+            throw e.failure() == Failure.CANCELLED ? ended().orElse(e) : e;
+        }
     }
 
     /** In a cluster the outcome of a commit can be unknown, and a key of its own finds it out. */
-    private WriteAccess.Author author(Principal principal, String branch) {
+    private WriteAccess.Author author(String branch) {
         if (settings.isReadOnly()) {
             throw Commands.readOnly();
         }
-        requireValid.accept(principal);
+        check();
         var _ =
                 authorizer.commit(
                         principal, "write with Cypher", database.graph().id().value(), branch);
@@ -166,11 +266,20 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
     }
 
     @Override
-    public void commit(Principal principal, Duration timeout) {
-        for (Command command : deferred) {
-            var _ = commands.execute(call(principal), command);
+    public void commit(Duration timeout) {
+        if (creation != null || !edits.isEmpty()) {
+            check();
+            var _ =
+                    creation != null
+                            ? commands.execute(call(), creation)
+                            : commands.commit(call(), List.copyOf(edits));
+            return;
         }
-        transaction.commit(branch -> author(principal, branch), timeout);
+        var _ =
+                watched(() -> {
+                    transaction.commit(this::author, timeout);
+                    return true;
+                });
     }
 
     @Override
@@ -180,6 +289,7 @@ public final class SessionTransaction implements CypherUseCases.Transaction {
 
     @Override
     public void close() {
+        watchdog.remove(this);
         transaction.close();
     }
 }

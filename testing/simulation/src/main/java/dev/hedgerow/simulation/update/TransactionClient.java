@@ -146,7 +146,7 @@ final class TransactionClient {
                             run.isSerializable
                                     || hasSecondNode
                                     || e.context().containsKey("deadlock");
-                    case ROWS_INVALID -> hasSecondNode;
+
                     case LOCKED -> true;
                     default -> e.failure().kind().ours() && e.failure() != Failure.CORRUPT;
                 };
