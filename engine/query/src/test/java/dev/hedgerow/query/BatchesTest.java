@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
@@ -19,8 +21,10 @@ import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -212,5 +216,33 @@ final class BatchesTest {
                 graph,
                 ViewAddress.MAIN,
                 new GraphTransaction.Options(kind, false, "token", new Cancellation()));
+    }
+
+    @Test
+    void erasureEndsAQueryWhoseLaterBatchesHaveItsRows() {
+        Graph graph = graph(TYPED);
+        run(graph, "CREATE (:Item {k: 1, n: 7}), (:Item {k: 2, n: 7})");
+        var isDue = new AtomicBoolean(true);
+        WriteAccess erasing =
+                branch -> {
+                    if (commits(graph) == 2 && isDue.getAndSet(false)) {
+                        Erasure erasure = graphs.erasure(graph.id(), "e");
+                        var _ =
+                                store.transact(tx ->
+                                        erasure.plan(
+                                                tx, new EntityKey.NodeKey("Item", List.of(2L))));
+                        var _ = erasure.run("ann", _ -> {}, _ -> {});
+                        var _ = store.transact(tx -> erasure.finish(tx, "ann", graph.head(branch)));
+                    }
+                    return ANN.allow(branch);
+                };
+        QueryRequest copy =
+                request(
+                        "MATCH (i:Item) WITH i.k AS k ORDER BY k CALL (k) { CREATE (:Item {k: k + 10}) } IN TRANSACTIONS OF 1 ROW");
+
+        QueryFixture.refused(
+                Failure.WRONG_STATE, () -> queries.run(graph, ViewAddress.MAIN, copy, erasing));
+
+        assertThat(keys(graph)).isEqualTo("[1, 11]");
     }
 }

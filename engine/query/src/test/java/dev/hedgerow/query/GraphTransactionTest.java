@@ -624,16 +624,18 @@ class GraphTransactionTest {
     void transactionThatCanNeverFitIsNoOverload() {
         try (var transaction = begin()) {
             run(transaction, "UNWIND range(1, 30000) AS k CREATE (:Log {n: k})");
-            String sort =
-                    "UNWIND range(1, %d) AS k WITH toString(k) AS s ORDER BY s RETURN count(s)";
+            String sort = "WITH toString(k) AS s ORDER BY s RETURN count(s)";
 
             // the first that fails would fit without the changes
             refused(
                     Failure.LIMIT_EXCEEDED,
                     () ->
                             IntStream.range(10, 24)
-                                    .forEach(
-                                            power -> run(transaction, sort.formatted(1 << power))));
+                                    .forEach(power ->
+                                            run(
+                                                    transaction,
+                                                    "UNWIND range(1, %d) AS k %s"
+                                                            .formatted(1 << power, sort))));
         }
     }
 
