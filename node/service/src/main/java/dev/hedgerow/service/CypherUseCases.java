@@ -325,12 +325,12 @@ public final class CypherUseCases {
                         staleness.of(open, address, stream.version().commit())));
     }
 
-    /** What the response to a comparison ends with. */
-    public Dependencies dependencies(GraphQueryUseCases.ComparisonPlan plan) {
+    /** {@link Dependencies#checkResult} for the versions of a comparison. */
+    public void checkResult(GraphQueryUseCases.ComparisonPlan plan) {
         var dependencies =
                 new Dependencies(source, plan.principal(), plan.graph(), ViewAddress.MAIN);
         dependencies.add(plan.versions().epoch());
-        return dependencies;
+        dependencies.checkResult();
     }
 
     /** The running queries on graphs that the caller may see, the oldest first. */

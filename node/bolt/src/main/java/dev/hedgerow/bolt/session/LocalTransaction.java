@@ -11,7 +11,6 @@ import dev.hedgerow.query.QueryStream;
 import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.CypherUseCases.Database;
 import dev.hedgerow.service.Principal;
-import dev.hedgerow.service.session.Watchdog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,6 +27,9 @@ final class LocalTransaction implements OpenTransaction {
     private static final int RESULTS_MAX = 1_000;
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
     private static final long ALL = -1;
+
+    /** How often an idle transaction looks whether it has ended. */
+    private static final Duration POLL = Duration.ofMillis(250);
 
     private final Context context;
     private final Clock clock;
@@ -125,9 +127,7 @@ final class LocalTransaction implements OpenTransaction {
         Deadline end = deadline.min(clock.deadline(context.settings().limits().idle()));
         hasWaited |= !wire.hasRequest();
         do {
-            Request request =
-                    wire.next(
-                            Link.State.IN_TRANSACTION, end.min(clock.deadline(Watchdog.INTERVAL)));
+            Request request = wire.next(Link.State.IN_TRANSACTION, end.min(clock.deadline(POLL)));
             if (request != null) {
                 return request;
             }

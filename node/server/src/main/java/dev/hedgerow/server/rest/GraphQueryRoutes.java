@@ -195,12 +195,12 @@ final class GraphQueryRoutes {
                         target(principal, body.to()));
         ComparisonPlan plan = queries().plan(principal, RestContext.graph(call), request);
         var form = new CellViews.Form(RestContext.safeNumbers(call), false);
-        var dependencies = restContext.useCases().cypher().dependencies(plan);
+
         return Reply.lines(lines -> {
             for (SavedQuery query : plan.queries()) {
                 // a long response ends with its token, and with an erasure
                 var _ = restContext.authenticated(call);
-                dependencies.checkResult();
+                restContext.useCases().cypher().checkResult(plan);
                 lines.line(line(plan, query, limit, form));
                 lines.flush();
             }

@@ -7,14 +7,16 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.service.CypherUseCases;
+import dev.hedgerow.server.http.LineSink;
+import dev.hedgerow.server.http.LocalRequests;
+import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.Route;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -636,23 +638,10 @@ final class BoltTest {
                         .at("/rows/0/0")
                         .asString();
         String read = "MATCH (a:A) RETURN a.name";
-        var useCases = server.node().useCases();
-        var request =
-                new CypherUseCases.Request(
-                        "main",
-                        new QueryRequest(
-                                read,
-                                Map.of(),
-                                Optional.empty(),
-                                QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofMinutes(2))),
-                        true,
-                        Optional.empty(),
-                        Optional.empty());
-        var stream =
-                useCases.cypher().stream(
-                        useCases.accessTokens().caller(server.token()), graph, request)
-                        .orElseThrow()
-                        .stream();
+        List<Reply.Lines> streams =
+                List.of(
+                        unsent("/query", Map.of("cypher", read)),
+                        unsent("/compare", Map.of("cypher", read, "to", Map.of("view", "main"))));
         try (BoltSocket snapshot = begun(server.token(), "MATCH (n:None) RETURN n");
                 BoltSocket unread = pulled(read, 0);
                 BoltSocket partly = pulled(read, 1);
@@ -674,8 +663,50 @@ final class BoltTest {
                     .containsOnly(code);
             // it has committed, so it must not be repeated
             assertThat(written.answer()).isEqualTo("SemanticError");
-            assertThat(catchThrowable(() -> stream.run(_ -> {})))
-                    .isInstanceOf(HedgerowException.class);
+            assertThat(streams)
+                    .allSatisfy(each ->
+                            assertThat(catchThrowable(() -> each.writing().write(new NoLines())))
+                                    .isInstanceOf(HedgerowException.class));
         }
+    }
+
+    /** A streamed response of REST before its first line. */
+    private Reply.Lines unsent(String route, Map<String, Object> body) {
+        var replies = new ArrayList<Reply>();
+        List<Route> holding =
+                server.routes().stream()
+                        .map(each ->
+                                each.with(call -> {
+                                    replies.add(each.handler().handle(call));
+                                    return Reply.ok(Map.of());
+                                }))
+                        .toList();
+        var headers =
+                Map.of(
+                        "authorization",
+                        "Bearer " + server.token(),
+                        "accept",
+                        "application/x-ndjson");
+        var _ =
+                new LocalRequests(holding)
+                        .send(
+                                new LocalRequests.LocalRequest(
+                                        "POST", path + route, headers, Optional.of(body)));
+        return (Reply.Lines) replies.getFirst();
+    }
+
+    private static final class NoLines implements LineSink {
+        @Override
+        public void line(Object value) {
+            throw new AssertionError("a line was sent: " + value);
+        }
+
+        @Override
+        public void raw(byte[] line) {
+            line(line.length);
+        }
+
+        @Override
+        public void flush() {}
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class Watchdog {
     /** The pause between two rounds. */
-    public static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration INTERVAL = Duration.ofMillis(250);
 
     private final Environment environment;
     private final Set<SessionTransaction> open = ConcurrentHashMap.newKeySet();
