@@ -1,9 +1,11 @@
 package dev.hedgerow.columns;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cypher.CheckClock;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.graph.Graphs;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +87,55 @@ class UpdateLimitsTest {
             late = Math.min(late, run(text));
         }
         assertThat(late).isLessThanOrEqualTo(LATE_MAX.toMillis());
+    }
+
+    @Test
+    void embeddingsAreChargedAsTheyAreStored() {
+        var open = OpenStore.create(store, new GraphVersions(environment.clock(), MEMORY), "o", "");
+        // 100 lists of 1,536 floats have 0.6 MB
+        String create =
+                "UNWIND range(1, 100) AS x CREATE (:A {e: [i IN range(1, 1536) | i * 0.5]})";
+        var _ =
+                open.write(
+                        "main",
+                        data -> {
+                            run(create, data, 2 << 20);
+                            return data;
+                        });
+
+        for (String text :
+                new String[] {
+                    "MATCH (n) SET n.flag = true",
+                    "MATCH (n) CREATE (n)-[:R {e: n.e}]->(n)",
+                    "MATCH (n) RETURN collect(n.e)",
+                    "MATCH (n) RETURN n {.*} AS p ORDER BY elementId(n)"
+                }) {
+            run(text, new WritableVersion(open.version("main"), environment).data(), 2 << 20);
+        }
+        GraphData data = new WritableVersion(open.version("main"), environment).data();
+        assertThatThrownBy(() -> run("MATCH (n) SET n.flag = true", data, 1 << 20))
+                .hasMessageContaining("needs more than 1 MiB");
+    }
+
+    @Test
+    void everyPropertyOfAChangedEntityIsCharged() {
+        var open = OpenStore.create(store, new GraphVersions(environment.clock(), MEMORY), "p", "");
+        GraphData data = new WritableVersion(open.version("main"), environment).data();
+        String text =
+                "UNWIND range(1, 100) AS x CREATE (n) FOREACH (i IN range(1, 20) | SET n['a' + i] = i)"
+                        + " SET n.z = range(1, 1000)";
+
+        assertThatThrownBy(() -> run(text, data, 2 << 20)).hasMessageContaining("more than 2 MiB");
+    }
+
+    private void run(String text, GraphData data, long bytes) {
+        new Cypher(environment)
+                .prepare(text, data)
+                .run(
+                        data,
+                        new HashMap<>(),
+                        new QueryLimits(Duration.ofMinutes(1), bytes),
+                        _ -> true);
     }
 
     /** Returns the longest milliseconds between two checks of the deadline. */

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.RangeList;
+import dev.hedgerow.kernel.ResourceAccount.PackedList;
 import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class ValueSizes {
     private static final int REFERENCE = 8;
     private static final int OBJECT = 24;
+
+    /** The bytes of an entry of a map, without its value. */
+    public static final int ENTRY = 64;
 
     private ValueSizes() {}
 
@@ -30,12 +34,10 @@ public final class ValueSizes {
             case Container container -> REFERENCE + 2 * OBJECT + container.bytes();
             case PathValue path -> REFERENCE + OBJECT + 64L * path.nodes().size();
             case VectorValue vector -> REFERENCE + OBJECT + 4L * vector.dimensions();
+            case PackedList list -> REFERENCE + 2 * OBJECT + list.bytes();
             case Collection<?> list -> REFERENCE + 2 * OBJECT + elements(list);
             case Map<?, ?> map ->
-                    REFERENCE
-                            + 2 * OBJECT
-                            + 2 * elements(map.values())
-                            + (long) OBJECT * map.size();
+                    REFERENCE + 2 * OBJECT + elements(map.values()) + (long) ENTRY * map.size();
             default -> REFERENCE + OBJECT;
         };
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.ResourceAccount.PackedList;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -94,7 +95,8 @@ public final class OpenValues {
      * A list of floats in an array, of 32 bits if that is exact: most such lists are embeddings.
      * Immutable.
      */
-    public static final class Floats extends AbstractList<Double> implements RandomAccess {
+    public static final class Floats extends AbstractList<Double>
+            implements RandomAccess, PackedList {
         private final float[] narrow;
         private final double[] wide;
 
@@ -127,6 +129,11 @@ public final class OpenValues {
         /** The bytes of each element. */
         public int width() {
             return wide.length == 0 ? Float.BYTES : Double.BYTES;
+        }
+
+        @Override
+        public long bytes() {
+            return (long) width() * size();
         }
 
         @Override

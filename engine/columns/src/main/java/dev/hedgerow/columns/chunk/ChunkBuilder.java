@@ -203,7 +203,7 @@ public final class ChunkBuilder {
         return switch (value) {
             case String text -> 56 + text.length();
             case VectorValue vector -> 40 + 4L * vector.dimensions();
-            case OpenValues.Floats floats -> 64 + (long) floats.width() * floats.size();
+            case OpenValues.Floats floats -> 64 + floats.bytes();
             case Blob blob -> 40 + blob.bytes().length;
             case Temporal _, PointValue _ -> 96;
             case Collection<?> list -> 40 + list.stream().mapToLong(each -> 8 + bytes(each)).sum();

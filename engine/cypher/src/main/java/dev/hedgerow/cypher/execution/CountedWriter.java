@@ -6,9 +6,11 @@ import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.ResourceAccount.PackedList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -111,6 +113,24 @@ public final class CountedWriter implements GraphWriter {
         return stored;
     }
 
+    /** The properties with their lists as the graph keeps them, so that no boxed copy stays. */
+    private Map<String, Object> packed(Map<String, Object> properties) {
+        var packed = new LinkedHashMap<String, Object>();
+        for (Map.Entry<String, Object> each : properties.entrySet()) {
+            if (each.getValue() instanceof List<?> list
+                    && !(list instanceof PackedList)
+                    && !list.isEmpty()
+                    && list.getFirst() instanceof Number
+                    && writer.asStored(list) instanceof PackedList stored) {
+                if (packed.isEmpty()) {
+                    packed.putAll(properties);
+                }
+                packed.put(each.getKey(), stored);
+            }
+        }
+        return packed.isEmpty() ? properties : packed;
+    }
+
     private void change() {
         changes++;
         budget.step(STEPS);
@@ -119,7 +139,11 @@ public final class CountedWriter implements GraphWriter {
     /** Counts the present state of an entity instead of the one before. */
     private void count(Map<Long, Long> entities, long number, Map<String, Object> properties) {
         change();
-        long bytes = ENTITY + 2 * ValueSizes.of(properties);
+        long bytes = ENTITY;
+        for (Object value : properties.values()) {
+            // once in the private version, and once in the commit
+            bytes += 2 * (ValueSizes.ENTRY + ValueSizes.of(value));
+        }
         Long before = entities.put(number, bytes);
         long more = before == null ? bytes : bytes - before;
         budget.reserve(more);
@@ -137,7 +161,8 @@ public final class CountedWriter implements GraphWriter {
     }
 
     @Override
-    public long createNode(Set<String> labels, Map<String, Object> properties) {
+    public long createNode(Set<String> labels, Map<String, Object> given) {
+        Map<String, Object> properties = packed(given);
         long node = writer.createNode(labels, properties);
         created.put(node, List.of(labels, properties));
         return createdNode(node, labels, properties);
@@ -145,20 +170,23 @@ public final class CountedWriter implements GraphWriter {
 
     @Override
     public long createRelationship(
-            String type, long source, long target, Map<String, Object> properties) {
+            String type, long source, long target, Map<String, Object> given) {
+        Map<String, Object> properties = packed(given);
         return createdRelationship(
                 writer.createRelationship(type, source, target, properties), properties);
     }
 
     @Override
-    public long mergeNode(Set<String> labels, Map<String, Object> properties) {
+    public long mergeNode(Set<String> labels, Map<String, Object> given) {
+        Map<String, Object> properties = packed(given);
         merged.add(List.of(labels, stored(properties)));
         return createdNode(writer.mergeNode(labels, properties), labels, properties);
     }
 
     @Override
     public long mergeRelationship(
-            String type, long source, long target, Map<String, Object> properties) {
+            String type, long source, long target, Map<String, Object> given) {
+        Map<String, Object> properties = packed(given);
         // the ends are a set, because an undirected pattern matches both directions
         merged.add(
                 List.of(type, Set.copyOf(List.of(end(source), end(target))), stored(properties)));
@@ -167,13 +195,15 @@ public final class CountedWriter implements GraphWriter {
     }
 
     @Override
-    public void setNodeProperties(long node, Map<String, Object> properties) {
+    public void setNodeProperties(long node, Map<String, Object> given) {
+        Map<String, Object> properties = packed(given);
         writer.setNodeProperties(node, properties);
         count(nodes, node, properties);
     }
 
     @Override
-    public void setRelationshipProperties(long relationship, Map<String, Object> properties) {
+    public void setRelationshipProperties(long relationship, Map<String, Object> given) {
+        Map<String, Object> properties = packed(given);
         writer.setRelationshipProperties(relationship, properties);
         count(relationships, relationship, properties);
     }

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** A map that a query has made. It keeps the order of its entries. */
 public final class MapValue extends LinkedHashMap<String, @Nullable Object> implements Container {
     private static final long serialVersionUID = 1;
-    private static final int ENTRY = 64;
 
     private long bytes;
     private int depth = 1;
@@ -33,7 +32,7 @@ public final class MapValue extends LinkedHashMap<String, @Nullable Object> impl
     public void put(String key, @Nullable Object value, Budget budget) {
         Object element = Container.element(value, budget);
         put(key, element);
-        bytes += ENTRY + ValueSizes.of(element);
+        bytes += ValueSizes.ENTRY + ValueSizes.of(element);
         budget.admit(bytes);
         depth = Math.max(depth, Container.depthAround(element));
     }

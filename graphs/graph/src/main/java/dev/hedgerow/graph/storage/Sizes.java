@@ -69,7 +69,7 @@ public final class Sizes {
             case Json json -> json.text().length() + 2L;
             case Blob blob -> blob.bytes().length + 2L;
             case Vector vector -> 4L * vector.components().length;
-            case OpenValues.Floats floats -> (long) floats.width() * floats.size();
+            case OpenValues.Floats floats -> floats.bytes();
             case Map<?, ?> properties -> of(properties.keySet()) + of(properties.values());
             case Collection<?> list -> of(list);
             case null, default -> SMALL;
