@@ -8,6 +8,7 @@ import java.time.DateTimeException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The closed list of errors in queries. The context of the exception has the type, the detail and,
@@ -155,6 +156,25 @@ public enum CypherError {
                 position,
                 String.valueOf(error.getMessage()),
                 new LinkedHashMap<>(((HedgerowException) error).context()));
+    }
+
+    /** An error that was {@link #placed} as a Cypher value, which a row can carry. */
+    public static List<String> toValue(HedgerowException error) {
+        return Stream.concat(
+                        Stream.of("type", "detail", "line", "column").map(error.context()::get),
+                        Stream.of(error.getMessage()))
+                .map(String::valueOf)
+                .toList();
+    }
+
+    /** The inverse of {@link #toValue}. */
+    public static HedgerowException ofValue(List<?> value) {
+        List<String> parts = value.stream().map(String::valueOf).toList();
+        var position = new Position(Integer.parseInt(parts.get(2)), Integer.parseInt(parts.get(3)));
+        var context = new LinkedHashMap<String, Object>();
+        context.put("type", parts.get(0));
+        context.put("detail", parts.get(1));
+        return at(position, parts.get(4).replaceFirst("^" + position + ": ", ""), context);
     }
 
     private Map<String, Object> context(Type other) {

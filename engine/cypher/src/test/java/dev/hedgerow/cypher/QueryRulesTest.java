@@ -90,6 +90,10 @@ class QueryRulesTest {
                     RETURN any(x IN [1] WHERE x = count(x))            # 1:27
                     RETURN reduce(a = 0, x IN [1] | a + count(x))      # 1:33
                     MATCH (n) RETURN [(n)-->(m) | count(m)]            # 1:31
+                    MATCH (a)-->(b)-->(c) WHERE 1 / (a.n - 1) = 1 RETURN count(*) # 1:29
+                    MATCH (a)-[*]-(b) WHERE 1 / (a.n - 1) = 1 RETURN DISTINCT b # 1:25
+                    MATCH (a), (b) WHERE 1 / (b.n - 1) = 1 AND a.n = b.n RETURN a # 1:22
+                    MATCH ANY (a)-->()-->(b) WHERE 1 / (a.n - 1) = 1 RETURN a # 1:32
                     RETURN $missing                                    # 1:8
                     MATCH (n)-->(m) RETURN size([x IN collect(n) WHERE m <> null]) # 1:52
                     MATCH (n) RETURN count(*) + COUNT { (n)-->() }     # 1:1
@@ -106,6 +110,30 @@ class QueryRulesTest {
                                     .isEqualTo(place);
                             assertThat(e).hasMessageStartingWith(place + ": ");
                         });
+    }
+
+    /** Each predicate divides by zero for one node or relationship, and the pattern excludes it. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " # ",
+            textBlock =
+                    """
+                    MATCH (a)-->(b) WHERE 2 / (3 - a.n) = 2 # 1
+                    MATCH (a)-->(b) WHERE 2 / (b.n - 1) = 2 # 1
+                    MATCH (a)-[r]->(b)-[s]->(c) WHERE 2 / (3 - r.w) = 1 AND 2 / (3 - s.w) = 2 # 1
+                    MATCH (a)-[*2]->(b) WHERE 2 / (3 - a.n) = 1 AND 2 / (b.n - 1) = 1 # 1
+                    MATCH (a) OPTIONAL MATCH (a)-->(b) WHERE 2 / (3 - a.n) = 1 # 4
+                    MATCH (a) WITH a LIMIT 5 MATCH (a)-->(b) WHERE 2 / (3 - a.n) = 2 # 1
+                    MATCH (a) WHERE EXISTS { (a)-->() WHERE 2 / (3 - a.n) = 2 } # 1
+                    MATCH (a), (b) WHERE a.n + 1 = b.n AND 2 / (3 - a.n) > 0 AND 2 / (b.n - 1) > 0 # 2
+                    MATCH p = shortestPath((a)-[*]->(b)) WHERE 2 / (3 - a.n) = 2 # 1
+                    MATCH p = ANY SHORTEST (a)-->()-->(b) WHERE 2 / (3 - a.n) = 1 # 1
+                    MATCH p = shortestPath(({n: 1})-[r*]->({n: 2})) WHERE all(e IN r WHERE 2 / (3 - e.w) = 1) # 1
+                    MATCH p = ACYCLIC (a)-[*3]-(b) WHERE 2 / (a.n - b.n) = 1 # 0
+                    """)
+    void predicateDoesNotFailForRowsThatThePatternExcludes(String match, long rows) {
+        assertThat(TestEngine.rows(graph(), match + " RETURN count(*)"))
+                .containsExactly(List.of(rows));
     }
 
     @Test

@@ -99,6 +99,7 @@ final class JoinQuery implements GeneratedQuery {
         boolean same = type.equals(nodes.get(from));
         String inner =
                 ":" + (choices.oneIn(8) ? "R|S" : !same ? "S" : type.equals("A") ? "R" : "T");
+        String types = inner;
         if (same && choices.oneIn(5)) {
             if (choices.oneIn(3)) {
                 inner = "p" + names + inner;
@@ -112,6 +113,12 @@ final class JoinQuery implements GeneratedQuery {
         } else if (choices.oneIn(5)) {
             relationships.add("r" + names++);
             inner = relationships.getLast() + inner;
+        }
+        if (!inner.contains("*0") && choices.oneIn(6)) {
+            // divides by zero only for nodes that the link excludes
+            joins.add(
+                    "2 / COUNT { (%s)-[%s]-() } > 0"
+                            .formatted(choices.oneIn(2) ? from : to, types));
         }
         boolean forwards = same ? choices.oneIn(2) : type.equals("B");
         return node(from)

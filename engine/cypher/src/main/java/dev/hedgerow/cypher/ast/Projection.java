@@ -21,7 +21,27 @@ public record Projection(
     public Projection {
         Predicate<String> outer = outer(all, items, order);
         items = items.stream().map(each -> each.withLocal(outer)).toList();
-        order = order.stream().map(each -> each.withLocal(outer)).toList();
+        List<Item> columns = items;
+        order = order.stream().map(each -> byColumn(each.withLocal(outer), columns)).toList();
+    }
+
+    /**
+     * In {@code RETURN p {.name}, p.age AS age ORDER BY p.age}, the map hides the variable, but the
+     * criterion is still the second column, as in Neo4j.
+     */
+    private static SortItem byColumn(SortItem sort, List<Item> items) {
+        if (sort.expression() instanceof Expression.Variable
+                || items.stream().noneMatch(Item::projectsItsVariable)) {
+            return sort;
+        }
+        return items.stream()
+                .filter(each -> each.expression().equals(sort.expression()))
+                .map(each ->
+                        new SortItem(
+                                new Expression.Variable(each.name(), each.position()),
+                                sort.descending()))
+                .findFirst()
+                .orElse(sort);
     }
 
     /** Whether a name belongs to a column or to a variable outside of list comprehensions. */
@@ -44,6 +64,11 @@ public record Projection(
      * @param name the alias, or the text of the expression
      */
     public record Item(Expression expression, String name, Position position) {
+        private boolean projectsItsVariable() {
+            return expression instanceof Expression.MapProjection map
+                    && map.target().name().equals(name);
+        }
+
         private Item withLocal(Predicate<String> outer) {
             return LocalVariables.isIn(expression)
                     ? new Item(LocalVariables.renamed(expression, outer), name, position)

@@ -2,6 +2,8 @@ package dev.hedgerow.cypher.execution;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import org.jspecify.annotations.Nullable;
 
 /** Three-valued logic of conditions: true, false, and null for unknown. */
@@ -21,5 +23,12 @@ public final class Conditions {
     public static boolean isTrue(@Nullable Object value) {
         Boolean truth = truth(value);
         return truth != null && truth;
+    }
+
+    /** Throws a failure again unless a value has caused it, which another row may not have. */
+    public static void requireOfValue(HedgerowException error) {
+        if (error.failure() != Failure.CYPHER_INVALID) {
+            throw error;
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.join;
 
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.JoinOperator;
 import dev.hedgerow.cypher.execution.Operator;
@@ -15,7 +16,6 @@ import dev.hedgerow.cypher.execution.SubqueryRun;
 import dev.hedgerow.cypher.value.GroupKey;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -107,8 +107,6 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
             if (changes != execution.changes()) {
                 changes = execution.changes();
                 ids = null;
-                rows.clear();
-                memory.clear();
             }
         }
 
@@ -119,14 +117,15 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
                 Object key = value == null ? null : GroupKey.of(value, execution.budget());
                 return key == null || key instanceof Long ? key : (Object) (long) key.hashCode();
             } catch (HedgerowException e) {
-                if (e.failure() != Failure.CYPHER_INVALID) {
-                    throw e;
-                }
+                Conditions.requireOfValue(e);
                 return FAILED;
             }
         }
 
         private ValueIds build() {
+            // also after an error that a filter has deferred
+            rows.clear();
+            memory.clear();
             var table = new ValueIds(memory);
             var idOfRow = new int[16];
             run.open(execution.constants(), 0);

@@ -3,10 +3,10 @@ package dev.hedgerow.cypher.operator;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.operator.EntityScan.CompiledBound;
 import dev.hedgerow.cypher.value.Names;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -59,9 +59,7 @@ final class SeekRanges implements Iterator<Map<String, ValueRange>> {
                 alternatives.add(evaluated);
             }
         } catch (HedgerowException e) {
-            if (e.failure() != Failure.CYPHER_INVALID) {
-                throw e;
-            }
+            Conditions.requireOfValue(e);
             return everything();
         }
         return new SeekRanges(alternatives);

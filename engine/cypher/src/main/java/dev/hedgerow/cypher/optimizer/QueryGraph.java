@@ -16,7 +16,6 @@ import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,15 +42,9 @@ public final class QueryGraph {
      * A condition that every match satisfies.
      *
      * @param mentions the introduced variables that it names
-     * @param needs those that must be bound before it is evaluated. A condition that can fail also
-     *     waits for the earlier clauses, which may be what guards it.
      * @param isSelfContained whether its value depends on nothing but introduced variables
      */
-    public record Conjunct(
-            Expression expression,
-            Set<String> mentions,
-            Set<String> needs,
-            boolean isSelfContained) {}
+    public record Conjunct(Expression expression, Set<String> mentions, boolean isSelfContained) {}
 
     /**
      * A relationship between two nodes of the pattern.
@@ -148,7 +141,6 @@ public final class QueryGraph {
                     .filter(isOuter.negate())
                     .forEach(introduced::add);
         }
-        var earlier = new HashSet<String>();
         var seen = new HashSet<Expression>();
         for (int number = 0; number < clauses.size(); number++) {
             Match clause = clauses.get(number);
@@ -169,30 +161,16 @@ public final class QueryGraph {
                             seen.add(each)
                                     || ReferencedVariables.of(each)
                                             .contains(ReferencedVariables.RANDOM))
-                    .forEach(each -> conjuncts.add(conjunct(each, earlier)));
-            clause.patterns().stream()
-                    .flatMap(Pattern::variables)
-                    .filter(introduced::contains)
-                    .forEach(earlier::add);
+                    .forEach(each -> conjuncts.add(conjunct(each)));
         }
     }
 
-    /** A condition that needs only the variables that it names. */
+    /** A condition with the variables that it names. */
     public Conjunct conjunct(Expression condition) {
-        return conjunct(condition, Set.of());
-    }
-
-    private Conjunct conjunct(Expression condition, Set<String> earlier) {
-        Set<String> mentions = ReferencedVariables.among(condition, introduced);
-        boolean selfContained = introduced.containsAll(ReferencedVariables.of(condition));
-        boolean unguarded =
-                selfContained && !mentions.isEmpty() && Collections.disjoint(mentions, earlier);
-        if (earlier.isEmpty() || unguarded || cannotFail(condition)) {
-            return new Conjunct(condition, mentions, mentions, selfContained);
-        }
-        var needs = new HashSet<>(earlier);
-        needs.addAll(mentions);
-        return new Conjunct(condition, mentions, needs, selfContained);
+        return new Conjunct(
+                condition,
+                ReferencedVariables.among(condition, introduced),
+                introduced.containsAll(ReferencedVariables.of(condition)));
     }
 
     /** Whether a condition has a value for every row. */

@@ -247,6 +247,9 @@ final class ClauseBuilder {
         if (expression instanceof Variable(String name, _)) {
             return new Projection.Item(expression, name, position);
         }
+        if (expression instanceof Expression.MapProjection(Variable target, _)) {
+            return new Projection.Item(expression, target.name(), position);
+        }
         if (with) {
             throw CypherError.NO_EXPRESSION_ALIAS.at(
                     position,

@@ -24,6 +24,7 @@ final class Bindings {
     private final Relationships relationships = new Relationships();
     private final Set<String> known = new HashSet<>();
     private final List<Step> steps = new ArrayList<>();
+    private final List<Slot> errors = new ArrayList<>();
     private Scope scope;
 
     /**
@@ -102,15 +103,32 @@ final class Bindings {
                         Position.START));
     }
 
-    /** Checks all conditions whose variables are known, which keep an estimated number of rows. */
-    void filter(double kept) {
+    /** The slots in which filters have deferred their errors. */
+    List<Slot> errors() {
+        return errors;
+    }
+
+    /**
+     * Checks all conditions whose variables are known, which keep an estimated number of rows.
+     *
+     * @param isComplete whether the rows are whole matches; otherwise errors are deferred
+     */
+    void filter(double kept, boolean isComplete) {
         List<Expression> ready =
                 conditions.take(variables -> variables.stream().allMatch(this::isKnown));
         double share =
                 Math.pow(kept / Math.max(context.rows(), 1e-9), 1.0 / Math.max(1, ready.size()));
         for (Expression condition : ready) {
             double before = context.rows();
-            context.add(steps, new Filter(expressions.condition(condition, scope)), before * share);
+            Slot error = null;
+            if (!(isComplete && conditions.isEmpty()) && !graph.cannotFail(condition)) {
+                error = context.errorSlot();
+                errors.add(error);
+            }
+            context.add(
+                    steps,
+                    new Filter(expressions.condition(condition, scope), error),
+                    before * share);
         }
     }
 }

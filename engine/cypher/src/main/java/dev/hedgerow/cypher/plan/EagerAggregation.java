@@ -184,9 +184,10 @@ final class EagerAggregation {
 
     /** The step that merges the rows with the same live nodes, if they are much fewer; or null. */
     private @Nullable Aggregate merge(BitSet live, double rows) {
+        int nodes = context.withoutErrors(live).cardinality();
         if (!merges
-                || live.isEmpty()
-                || live.cardinality() > KEYS_MAX
+                || nodes == 0
+                || nodes > KEYS_MAX
                 || rows < Math.max(MERGED_MIN, 2 * groups(live))) {
             return null;
         }
@@ -198,7 +199,7 @@ final class EagerAggregation {
     }
 
     private double groups(BitSet live) {
-        return live.stream()
+        return context.withoutErrors(live).stream()
                 .mapToObj(each -> context.candidates(context.slot(each)))
                 .mapToDouble(nodes ->
                         nodes == null

@@ -34,10 +34,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the {@link JoinOrder} of {@code MATCH} clauses into steps. Each predicate is checked
- * right after the step that binds its last variable, also if a seek or hash join has used it.
+ * right after the step that binds its last variable, also if a seek or hash join has used it. Its
+ * errors are raised only for whole matches, so that they do not depend on the join order.
  */
 final class MatchPlanner {
     private final PlanContext context;
@@ -107,26 +110,40 @@ final class MatchPlanner {
         Pattern first = clauses.getFirst().patterns().getFirst();
         return first.isSelected() && !first.isSimple()
                 ? paths.selected(first, clauses.getFirst().where(), scope)
-                : plan(context, expressions, paths, clauses, scope, demand);
+                : plan(context, expressions, paths, clauses, scope, demand, null);
     }
 
+    /**
+     * @param deferred null, or gets the slots of errors that the caller raises after further steps
+     */
     static Plan plan(
             PlanContext context,
             ExpressionCompiler expressions,
             PathPlanner paths,
             List<Match> clauses,
             Scope scope,
-            Demand demand) {
+            Demand demand,
+            @Nullable List<Slot> deferred) {
         double input = context.rows();
         var graph = new QueryGraph(clauses, scope::contains, context.statistics().budget());
         JoinOrder.Plan order = JoinOrder.of(graph, context.statistics(), demand, input);
         var bindings = new Bindings(context, expressions, graph, graph.conjuncts(), scope);
         var planner = new MatchPlanner(context, expressions, paths, bindings);
+        boolean movesComplete =
+                deferred == null
+                        && graph.patterns().stream()
+                                .noneMatch(each -> each.mode() == Pattern.Mode.ACYCLIC);
         planner.bindKnown();
-        planner.translate(order.moves());
+        bindings.filter(context.rows(), movesComplete && order.moves().isEmpty());
+        planner.translate(order.moves(), movesComplete);
         graph.patterns().forEach(planner.links::path);
-        bindings.filter(context.rows());
+        bindings.filter(context.rows(), deferred == null);
         bindings.conditions().requireEmpty();
+        if (deferred != null) {
+            deferred.addAll(bindings.errors());
+        } else if (!bindings.errors().isEmpty()) {
+            bindings.steps().add(Filter.raising(bindings.errors()));
+        }
         return new Plan(bindings.steps(), bindings.scope(), input, order.isOrdered());
     }
 
@@ -154,7 +171,6 @@ final class MatchPlanner {
                 bindEntity(link.variable(), Slot.Kind.RELATIONSHIP);
             }
         }
-        bindings.filter(context.rows());
     }
 
     private void bindEntity(String name, Slot.Kind kind) {
@@ -164,7 +180,10 @@ final class MatchPlanner {
         }
     }
 
-    private void translate(List<Move.Estimated> moves) {
+    /**
+     * @param completes whether the rows after the last move are whole matches
+     */
+    private void translate(List<Move.Estimated> moves, boolean completes) {
         var left = new ArrayDeque<>(moves);
         while (!left.isEmpty()) {
             Move.Estimated next = left.remove();
@@ -202,7 +221,7 @@ final class MatchPlanner {
                     }
                 }
             }
-            bindings.filter(next.kept());
+            bindings.filter(next.kept(), completes && left.isEmpty());
         }
     }
 
@@ -298,7 +317,7 @@ final class MatchPlanner {
                 each ->
                         each.isSelfContained()
                                 && !each.mentions().isEmpty()
-                                && join.variables().containsAll(each.needs());
+                                && join.variables().containsAll(each.mentions());
         var side =
                 new Bindings(
                         context,
@@ -308,18 +327,26 @@ final class MatchPlanner {
                         Scope.EMPTY);
         double input = context.rows();
         context.setRows(1);
-        new MatchPlanner(context, expressions, paths, side).translate(join.build());
+        new MatchPlanner(context, expressions, paths, side).translate(join.build(), false);
         side.conditions().requireEmpty();
         bindings.conditions().remove(isLocal);
         context.setRows(input);
         HashJoin.Keys keys = join.keys() == null ? null : keys(join.keys(), side.scope());
         List<String> names = join.variables().stream().sorted().toList();
-        QueryPlan build = new Plan(side.steps(), side.scope(), 1, false).subplan(context, names);
+        List<Slot> read =
+                Stream.concat(names.stream().map(side::slot), side.errors().stream()).toList();
+        var build =
+                new QueryPlan(List.of(context.pipeline(side.steps(), read, 1)), false, List.of());
+        bindings.errors().addAll(side.errors());
         List<String> added = names.stream().filter(each -> !bindings.isKnown(each)).toList();
         added.forEach(each -> bindings.bind(each, side.slot(each)));
         context.add(
                 bindings.steps(),
-                new HashJoin(build, keys, added.stream().map(side::slot).toList()),
+                new HashJoin(
+                        build,
+                        keys,
+                        Stream.concat(added.stream().map(side::slot), side.errors().stream())
+                                .toList()),
                 rows);
         List<Relationships.Found> found = side.relationships().found();
         found.forEach(

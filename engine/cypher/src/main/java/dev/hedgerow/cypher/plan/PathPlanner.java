@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.ast.Pattern.RelationshipPattern;
 import dev.hedgerow.cypher.ast.Pattern.Selector;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.execution.CompiledExpression;
+import dev.hedgerow.cypher.execution.Conditions;
 import dev.hedgerow.cypher.execution.QueryPlan;
 import dev.hedgerow.cypher.execution.QueryPlan.Column;
 import dev.hedgerow.cypher.execution.Slot;
@@ -25,6 +26,7 @@ import dev.hedgerow.cypher.path.PathStep;
 import dev.hedgerow.cypher.path.Repeat;
 import dev.hedgerow.cypher.path.SelectPaths;
 import dev.hedgerow.cypher.value.ListValue;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -59,17 +61,17 @@ final class PathPlanner {
     PathStep step(Link link, Scope scope) {
         RelationshipPattern relationship = link.relationship();
         Slot each = context.slot(Slot.Kind.RELATIONSHIP);
-        var conditions =
-                new ArrayList<>(QueryGraph.conditions(EACH, relationship.properties(), null));
+        Scope inner = scope.with(EACH, each);
+        var compiled = new ArrayList<CompiledExpression>();
+        QueryGraph.conditions(EACH, relationship.properties(), null)
+                .forEach(condition -> compiled.add(expressions.compile(condition, inner)));
         if (link.isSelected()) {
             for (Expression predicate : PathPredicates.conjuncts(link.pattern().where())) {
                 PathPredicates.onEach(predicate, link.pattern(), new Variable(EACH, Position.START))
-                        .ifPresent(conditions::add);
+                        .ifPresent(condition ->
+                                compiled.add(orTrue(expressions.compile(condition, inner))));
             }
         }
-        var compiled = new ArrayList<CompiledExpression>();
-        conditions.forEach(
-                condition -> compiled.add(expressions.compile(condition, scope.with(EACH, each))));
         if (relationship.where() != null) {
             compiled.add(
                     expressions.compile(
@@ -83,6 +85,21 @@ final class PathPlanner {
                 compiled,
                 link.pattern().mode(),
                 limit);
+    }
+
+    /** A condition that only prunes the search. The whole {@link #predicate} raises its errors. */
+    private static CompiledExpression orTrue(CompiledExpression condition) {
+        return new CompiledExpression(
+                (execution, batch, row) -> {
+                    try {
+                        return condition.evaluator().value(execution, batch, row);
+                    } catch (HedgerowException e) {
+                        Conditions.requireOfValue(e);
+                        return true;
+                    }
+                },
+                condition.reads(),
+                condition.text());
     }
 
     /**
@@ -214,11 +231,54 @@ final class PathPlanner {
         String path = Objects.requireNonNullElse(pattern.path(), " selected" + context.constant());
         var inner = new LinkedHashSet<>(List.of(path));
         pattern.variables().filter(each -> !scope.contains(each)).forEach(inner::add);
-        List<NodePattern> ends = List.of(pattern.nodes().getFirst(), pattern.nodes().getLast());
-        ends.forEach(each -> inner.remove(each.variable()));
+        inner.remove(pattern.nodes().getFirst().variable());
+        inner.remove(pattern.nodes().getLast().variable());
         Predicate<Expression> early = each -> ReferencedVariables.among(each, inner).isEmpty();
+        List<Pattern> bare = ends(pattern, early);
+        List<Expression> predicates = PathPredicates.conjuncts(where);
+        predicates.stream().filter(early).forEach(each -> bare.set(0, bare.getFirst().and(each)));
+        var errors = new ArrayList<Slot>();
+        List<Match> both = List.of(new Match(false, bare, null, Position.START));
+        MatchPlanner.Plan outer =
+                MatchPlanner.plan(context, expressions, this, both, scope, Demand.ROWS, errors);
+        Slot bound = context.slot(Slot.Kind.VALUE);
+        MatchPlanner.Plan all =
+                MatchPlanner.plan(
+                        context,
+                        expressions,
+                        new PathPlanner(context, expressions, bound),
+                        List.of(
+                                new Match(
+                                        false,
+                                        List.of(pattern.withSelector(Selector.ALL).withPath(path)),
+                                        null,
+                                        pattern.position())),
+                        outer.scope(),
+                        Demand.ROWS,
+                        null);
+        QueryPlan matches =
+                all.subplan(context, inner.stream().filter(all.scope()::contains).toList());
+        var steps = new ArrayList<>(outer.steps());
+        steps.add(new SelectPaths(matches, bound, pattern.selector()));
+        Scope result = outer.scope();
+        for (Column column : matches.columns()) {
+            result = result.with(column.name(), column.slot());
+        }
+        for (Expression predicate : predicates) {
+            if (!early.test(predicate)) {
+                steps.add(new Filter(expressions.condition(predicate, result)));
+            }
+        }
+        if (!errors.isEmpty()) {
+            steps.add(Filter.raising(errors));
+        }
+        return new MatchPlanner.Plan(steps, result, outer.input(), false);
+    }
+
+    /** The first and the last node as patterns, with those of their conditions that pass a test. */
+    private static List<Pattern> ends(Pattern pattern, Predicate<Expression> early) {
         var bare = new ArrayList<Pattern>();
-        for (NodePattern end : ends) {
+        for (NodePattern end : List.of(pattern.nodes().getFirst(), pattern.nodes().getLast())) {
             var node = new NodePattern(end.variable(), end.labels(), null, null, end.position());
             var alone =
                     new Pattern(
@@ -235,36 +295,6 @@ final class PathPlanner {
             }
             bare.add(alone);
         }
-        List<Expression> predicates = PathPredicates.conjuncts(where);
-        predicates.stream().filter(early).forEach(each -> bare.set(0, bare.getFirst().and(each)));
-        MatchPlanner.Plan outer = MatchPlanner.plan(context, expressions, bare, scope);
-        Slot bound = context.slot(Slot.Kind.VALUE);
-        MatchPlanner.Plan all =
-                MatchPlanner.plan(
-                        context,
-                        expressions,
-                        new PathPlanner(context, expressions, bound),
-                        List.of(
-                                new Match(
-                                        false,
-                                        List.of(pattern.withSelector(Selector.ALL).withPath(path)),
-                                        null,
-                                        pattern.position())),
-                        outer.scope(),
-                        Demand.ROWS);
-        QueryPlan matches =
-                all.subplan(context, inner.stream().filter(all.scope()::contains).toList());
-        var steps = new ArrayList<>(outer.steps());
-        steps.add(new SelectPaths(matches, bound, pattern.selector()));
-        Scope result = outer.scope();
-        for (Column column : matches.columns()) {
-            result = result.with(column.name(), column.slot());
-        }
-        for (Expression predicate : predicates) {
-            if (!early.test(predicate)) {
-                steps.add(new Filter(expressions.condition(predicate, result)));
-            }
-        }
-        return new MatchPlanner.Plan(steps, result, outer.input(), false);
+        return bare;
     }
 }

@@ -32,6 +32,10 @@ final class PendingPredicates {
         conjuncts.removeIf(checked);
     }
 
+    boolean isEmpty() {
+        return conjuncts.isEmpty();
+    }
+
     /** A condition that no step checks would silently widen the match. */
     void requireEmpty() {
         if (!conjuncts.isEmpty()) {
@@ -45,7 +49,7 @@ final class PendingPredicates {
      */
     List<Expression> take(Predicate<Set<String>> known) {
         var ready = new ArrayList<Expression>();
-        conjuncts.removeIf(each -> known.test(each.needs()) && ready.add(each.expression()));
+        conjuncts.removeIf(each -> known.test(each.mentions()) && ready.add(each.expression()));
         Map<Boolean, List<Expression>> parts =
                 ready.stream().collect(Collectors.partitioningBy(graph::cannotFail));
         return Stream.of(true, false)

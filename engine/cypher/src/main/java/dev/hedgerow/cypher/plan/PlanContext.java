@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.optimizer.Statistics;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ final class PlanContext {
     private final List<PropertyKey> properties = new ArrayList<>();
     private final IdentityHashMap<Step, Double> estimates = new IdentityHashMap<>();
     private final Map<Slot, NodeSet> candidates = new HashMap<>();
+    private final BitSet errors = new BitSet();
     private double rows = 1;
     private int subqueries;
     private int vectors;
@@ -105,6 +107,20 @@ final class PlanContext {
         var slot = new Slot(slots.size(), kind);
         slots.add(slot);
         return slot;
+    }
+
+    /** A new slot for the deferred errors of a filter. It is null in nearly all rows. */
+    Slot errorSlot() {
+        Slot slot = slot(Slot.Kind.VALUE);
+        errors.set(slot.index());
+        return slot;
+    }
+
+    /** Some slots without those of {@link #errorSlot}. */
+    BitSet withoutErrors(BitSet some) {
+        var rest = (BitSet) some.clone();
+        rest.andNot(errors);
+        return rest;
     }
 
     /** The slot with a number. */

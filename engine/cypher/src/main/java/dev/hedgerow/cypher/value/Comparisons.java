@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -134,11 +135,22 @@ public final class Comparisons {
             case LocalDateTime first when right instanceof LocalDateTime second ->
                     first.compareTo(second);
             case ZonedDateTime first when right instanceof ZonedDateTime second ->
-                    first.compareTo(second);
+                    zoned(first, second);
             case OffsetTime first when right instanceof OffsetTime second ->
                     first.compareTo(second);
             case null, default -> null;
         };
+    }
+
+    /** By instant, offset and name of the zone. A mere offset has no name, although Java's is Z. */
+    private static int zoned(ZonedDateTime left, ZonedDateTime right) {
+        int named =
+                Boolean.compare(
+                        right.getZone() instanceof ZoneOffset,
+                        left.getZone() instanceof ZoneOffset);
+        return named != 0 && left.toOffsetDateTime().equals(right.toOffsetDateTime())
+                ? named
+                : left.compareTo(right);
     }
 
     /** Code points in their order, as UTF-8 has it; UTF-16 puts surrogates before some others. */

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The metadata after the last record of a result. */
 final class Summaries {
+    /** The Python driver needs several of its 1,000 stack frames for each level. */
+    private static final int PLAN_DEPTH_MAX = 100;
+
+    private static final List<@Nullable Object> ROOT = Arrays.asList("ProduceResults", "", null);
+
     private Summaries() {}
 
     static String type(PreparedQuery.Type type) {
@@ -94,15 +99,15 @@ final class Summaries {
 
     /**
      * A plan as a tree. The children of a step are the step before it, and the last steps of its
-     * subqueries.
+     * subqueries. Drivers decode it recursively, so in a deeper tree than {@link #PLAN_DEPTH_MAX}
+     * all steps are children of the root, in their order.
      *
      * @param steps as {@link dev.hedgerow.query.QueryStream.Summary#plan} has them
      */
     static Map<String, Object> plan(List<List<@Nullable Object>> steps) {
         // the children of the newest step at each level of indentation, below a root
         var open = new ArrayList<List<Object>>(List.of(new ArrayList<>()));
-        Map<String, Object> root =
-                operator(Arrays.asList("ProduceResults", "", null), open.getFirst());
+        Map<String, Object> root = operator(ROOT, open.getFirst());
         for (List<@Nullable Object> step : steps) {
             String name = String.valueOf(step.getFirst());
             int level =
@@ -116,7 +121,17 @@ final class Summaries {
             siblings.add(operator(step, children));
             open.add(children);
         }
-        return root;
+        return isShallow(root, PLAN_DEPTH_MAX)
+                ? root
+                : operator(
+                        ROOT,
+                        steps.stream().<Object>map(step -> operator(step, List.of())).toList());
+    }
+
+    private static boolean isShallow(Object operator, int depth) {
+        return depth > 0
+                && ((Map<?, ?>) operator).get("children") instanceof List<?> children
+                && children.stream().allMatch(child -> isShallow(child, depth - 1));
     }
 
     private static Map<String, Object> operator(

@@ -40,6 +40,7 @@ import org.neo4j.driver.SessionConfig;
 import org.neo4j.driver.Transaction;
 import org.neo4j.driver.TransactionConfig;
 import org.neo4j.driver.Values;
+import org.neo4j.driver.summary.Plan;
 import org.neo4j.driver.summary.QueryType;
 import org.neo4j.driver.summary.ResultSummary;
 
@@ -93,6 +94,26 @@ final class BoltTest {
     private static String on(Driver driver, String database, String cypher) {
         try (Session session = driver.session(SessionConfig.forDatabase(database))) {
             return rows(session, cypher);
+        }
+    }
+
+    @Test
+    void planOfManyClausesIsShallowAndComplete() {
+        try (Session session = admin.session()) {
+            Plan deep =
+                    session.run("EXPLAIN " + "CREATE () ".repeat(300))
+                            .consume()
+                            .queryPlan()
+                            .orElseThrow();
+            Plan small =
+                    session.run("EXPLAIN " + "CREATE () ".repeat(3))
+                            .consume()
+                            .queryPlan()
+                            .orElseThrow();
+
+            assertThat(deep.children()).hasSizeGreaterThanOrEqualTo(300);
+            assertThat(deep.children()).allMatch(step -> step.children().isEmpty());
+            assertThat(small.children().getFirst().children()).hasSize(1);
         }
     }
 
