@@ -17,6 +17,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -359,5 +360,30 @@ class OpenMergeTest {
             compared += isByFacts ? 1 : 0;
         }
         assertThat(compared).as("seed %d", seed).isGreaterThan(20);
+    }
+
+    @Test
+    void rulesOfAllBranchesHaveDifferentNumbersAfterAMerge() {
+        var open = forked("", "", "", "");
+        open.graph().createBranch(CreateBranch.of("many", "ann"));
+        open.migrate("main", "node A { a: Any? @index }");
+        open.migrate("dev", "node B { a: Any? @index }");
+        open.migrate("many", "node C { a: Any? @index  b: Any? @index }");
+        assertThat(open.graph().merge(MERGE)).isInstanceOf(MergeOutcome.Merged.class);
+        open.migrate("main", "node A { a: Any? @index  b: Any? @index } node B { a: Any? @index }");
+
+        assertThat(
+                        Stream.of("main", "many")
+                                .flatMap(each ->
+                                        open
+                                                .graph()
+                                                .schema(each)
+                                                .nodes()
+                                                .getFirst()
+                                                .constraints()
+                                                .stream())
+                                .map(Constraint::number))
+                .hasSize(5)
+                .doesNotHaveDuplicates();
     }
 }

@@ -3,6 +3,7 @@ package dev.hedgerow.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import dev.hedgerow.cypher.CheckClock;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
@@ -14,11 +15,18 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -126,6 +134,34 @@ class UpdateLimitsTest {
                         + " SET n.z = range(1, 1000)";
 
         assertThatThrownBy(() -> run(text, data, 2 << 20)).hasMessageContaining("more than 2 MiB");
+    }
+
+    /**
+     * Allocation stands for work: both grew with the square of the rules, and with the versions.
+     */
+    @Test
+    void newIndexCostsLittleForEachRuleAndNothingForEarlierVersions() {
+        var open = OpenStore.create(store, new GraphVersions(environment.clock(), MEMORY), "i", "");
+        var rules = new ArrayList<LabelRule>();
+        for (int i = 0; i < 2_000; i++) {
+            rules.add(
+                    new LabelRule("", LabelRule.Kind.RANGE_INDEX, true, "L" + i, List.of("p"), ""));
+        }
+        Schema all = Schemas.open(rules);
+        for (int missing = 30; missing > 0; missing--) {
+            Schema fewer = Schemas.open(rules.subList(missing, rules.size()), all);
+            store.transact(
+                    tx -> open.graph().changeSchema(tx, "main", fewer, Optional.empty(), "ann"));
+        }
+        var restarted = new Graphs(store, environment).open(open.graph().id());
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        Schema next = Schemas.open(rules, restarted.schema("main"));
+        store.transact(tx -> restarted.changeSchema(tx, "main", next, Optional.empty(), "ann"));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(30L << 20);
+        assertThat(restarted.schema("main").labelRules()).hasSameSizeAs(rules);
     }
 
     private void run(String text, GraphData data, long bytes) {

@@ -11,6 +11,9 @@ import dev.hedgerow.schema.language.SchemaCompiler;
 import dev.hedgerow.schema.language.SystemTypes;
 import dev.hedgerow.schema.migration.SchemaDiff;
 import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,26 @@ public final class Schemas {
     }
 
     /**
+     * {@link #open(List)} for an edit of a schema, whose own rules are not compiled again. They
+     * keep their order, before the new ones.
+     */
+    public static Schema open(List<LabelRule> rules, Schema edited) {
+        var known = new HashMap<String, LabelRule>();
+        edited.labelRules().forEach(rule -> known.put(rule.name(), rule));
+        var names = new HashSet<String>();
+        var all = new ArrayList<LabelRule>();
+        var added = new ArrayList<LabelRule>();
+        for (LabelRule rule : rules) {
+            if (!names.add(rule.name()) || names.size() > SystemTypes.RULES_MAX) {
+                return open(rules); // fails with the compiler's message
+            }
+            (rule.equals(known.get(rule.name())) ? all : added).add(rule);
+        }
+        all.addAll(open(added).labelRules());
+        return storable("rules", SystemTypes.open(all));
+    }
+
+    /**
      * Compiles a new schema: version 1, with types and properties numbered from 1.
      *
      * @param file the file name in error positions
@@ -64,7 +87,10 @@ public final class Schemas {
      *     file:line:column}
      */
     public static Schema parse(String file, String text) {
-        Schema schema = SchemaCompiler.compile(file, text);
+        return storable(file, SchemaCompiler.compile(file, text));
+    }
+
+    private static Schema storable(String file, Schema schema) {
         int bytes = SchemaCodec.encode(schema).encode().length;
         if (bytes > SchemaCodec.BYTES_MAX) {
             String problem =
@@ -151,6 +177,11 @@ public final class Schemas {
      */
     public static Schema restored(Schema earlier, Schema current, List<Schema> versions) {
         return PartNumbers.restored(earlier, current, versions);
+    }
+
+    /** The same schema, whose next free numbers of parts are free in some other versions too. */
+    public static Schema continuing(Schema schema, List<Schema> versions) {
+        return PartNumbers.continuing(schema, versions);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.hedgerow.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,18 @@ final class OpenSchemaTest {
                 .containsExactlyInAnyOrderElementsOf(schema.labelRules());
         assertThat(Schemas.decode(Schemas.encode(schema)).labelRules())
                 .isEqualTo(schema.labelRules());
+    }
+
+    @Test
+    void editCompilesItsNewRulesAndKeepsTheLimits() {
+        Schema schema = Schemas.parse("a.pg", RULES);
+        LabelRule first = schema.labelRules().getFirst();
+        var twice = new LabelRule("", LabelRule.Kind.RANGE_INDEX, true, "A", List.of("p", "p"), "");
+
+        assertThatThrownBy(() -> Schemas.open(List.of(first, twice), schema))
+                .hasMessageContaining("different properties");
+        assertThatThrownBy(() -> Schemas.open(List.of(first, first), schema))
+                .hasMessageContaining("there is already");
     }
 
     @ParameterizedTest

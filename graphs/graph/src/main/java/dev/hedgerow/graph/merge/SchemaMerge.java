@@ -65,7 +65,14 @@ final class SchemaMerge {
                                 .formatted(into.name()));
             }
             if (fresh) {
-                SchemaVersions.write(tx, graphContext.id(), rows.schema(), merged);
+                Schema schema = rows.schema();
+                SchemaVersions.write(
+                        tx,
+                        graphContext.id(),
+                        schema.isOpen()
+                                ? Schemas.continuing(schema, graphContext.versions(tx))
+                                : schema,
+                        merged);
             }
             SchemaMigration.follow(tx, graphContext, into, rows);
         }

@@ -21,7 +21,6 @@ import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
-import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
@@ -32,7 +31,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -70,13 +71,16 @@ public final class SchemaMigration {
 
     private Schemas.Plan plan(Reader reader, BranchRecord branch, Schema requested) {
         int version = branch.schemaVersion();
+        Schema current = context.rows(version).schema();
         Schemas.Plan plan =
                 Schemas.evolve(
-                        context.rows(version).schema(),
+                        current,
                         requested,
                         context.versions(reader),
-                        SchemaVersions.ancestors(reader, context.id(), version));
-        Ownership.of(reader, space(branch)).check(context.rows(version).schema(), plan.result());
+                        current.isOpen()
+                                ? Set.of(version)
+                                : SchemaVersions.ancestors(reader, context.id(), version));
+        Ownership.of(reader, space(branch)).check(current, plan.result());
         return plan;
     }
 
@@ -281,8 +285,9 @@ public final class SchemaMigration {
         if (branch.pendingVersion() == version) {
             return false;
         }
-        if (SchemaVersions.ancestors(reader, context.id(), branch.schemaVersion())
-                .contains(version)) {
+        if (branch.schemaVersion() == version
+                || SchemaVersions.ancestors(reader, context.id(), branch.schemaVersion())
+                        .contains(version)) {
             return true;
         }
         throw HedgerowException.of(
@@ -322,14 +327,15 @@ public final class SchemaMigration {
         var dropped = new ArrayList<SchemaMigrationResult.Dropped>();
         for (TypeRowCodec earlier : new RowMapper(before).all()) {
             int type = earlier.type().number();
-            List<Constraint> kept = after.find(type).map(EntityType::constraints).orElse(List.of());
+            Set<Integer> kept =
+                    after.find(type).stream()
+                            .flatMap(each -> each.constraints().stream())
+                            .map(Constraint::number)
+                            .collect(Collectors.toSet());
             Stream.<Constraint>concat(earlier.uniques().stream(), earlier.indexes().stream())
                     // the entries of a dropped type stay with its rows, so that the drop takes
                     // constant time
-                    .filter(rule ->
-                            after.find(type).isPresent()
-                                    && kept.stream()
-                                            .noneMatch(each -> each.number() == rule.number()))
+                    .filter(rule -> after.find(type).isPresent() && !kept.contains(rule.number()))
                     .forEach(rule ->
                             dropped.add(
                                     new SchemaMigrationResult.Dropped(

@@ -76,9 +76,14 @@ public record GraphContext(
         return new SchemaHistory(version -> rows(version).schema(), lineage, schemas.expressions());
     }
 
-    /** The schemas of all branches, oldest first. */
+    /**
+     * The schemas of all branches whose numbers a new version must respect, oldest first. Of an
+     * open graph, which can have thousands, that is the newest: its types and properties are fixed,
+     * and each version continues the numbers of rules of the one before.
+     */
     public List<Schema> versions(Reader reader) {
-        return IntStream.rangeClosed(1, SchemaVersions.newest(reader, id))
+        int newest = SchemaVersions.newest(reader, id);
+        return IntStream.rangeClosed(rows(newest).schema().isOpen() ? newest : 1, newest)
                 .mapToObj(each -> rows(each).schema())
                 .toList();
     }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The schema versions of graphs. They are counted for each graph over all branches, and each
@@ -28,10 +29,10 @@ import java.util.function.Supplier;
 public final class SchemaVersions {
     private static final int KEPT_MAX = 1_000;
 
-    private final Cache<Version, RowMapper> kept = cache();
-    private final Cache<Follower, Integer> followed = cache();
+    private final Mappers kept = new Mappers();
+    private final Cache<Follower, Integer> followed = cache(KEPT_MAX);
 
-    private final Cache<Version, RowMapper> pending = cache();
+    private final Mappers pending = new Mappers();
     private final LongAdder backfilled = new LongAdder();
     private final Schemas.Expressions expressions;
 
@@ -65,8 +66,29 @@ public final class SchemaVersions {
 
     private record Follower(GraphId graph, String branch) {}
 
-    private static <K, V> Cache<K, V> cache() {
-        return Caffeine.newBuilder().maximumSize(KEPT_MAX).executor(Runnable::run).build();
+    /**
+     * An open schema can have megabytes of rules, and a version for each. Weights in one cache
+     * would not do: W-TinyLFU rejects a new entry that is heavier than its window.
+     */
+    private static final class Mappers {
+        private static final int RULES_OF_SMALL = 200;
+        private static final int LARGE_MAX = 32;
+
+        private final Cache<Version, RowMapper> small = cache(KEPT_MAX);
+        private final Cache<Version, RowMapper> large = cache(LARGE_MAX);
+
+        @Nullable RowMapper getIfPresent(Version version) {
+            RowMapper known = small.getIfPresent(version);
+            return known == null ? large.getIfPresent(version) : known;
+        }
+
+        void put(Version version, RowMapper rows) {
+            (rows.schema().labelRules().size() > RULES_OF_SMALL ? large : small).put(version, rows);
+        }
+    }
+
+    private static <K, V> Cache<K, V> cache(int size) {
+        return Caffeine.newBuilder().maximumSize(size).executor(Runnable::run).build();
     }
 
     /** The last known schema version of the branch; 0 if it is unknown. */

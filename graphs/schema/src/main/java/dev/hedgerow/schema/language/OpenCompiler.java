@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Any} must have that type.
  */
 final class OpenCompiler {
-    private static final int RULES_MAX = 5_000;
     static final int PROPERTIES_MAX = 32;
 
     /** The options that name a further label, and a property for filters. Both can be repeated. */
@@ -313,8 +312,8 @@ final class OpenCompiler {
         if (other != null) {
             problems.report(
                     at, "there is already the " + other, "remove one, or choose another name");
-        } else if (rules.size() == RULES_MAX + 1) {
-            problems.report(at, "a schema has at most %,d rules".formatted(RULES_MAX));
+        } else if (rules.size() == SystemTypes.RULES_MAX + 1) {
+            problems.report(at, "a schema has at most %,d rules".formatted(SystemTypes.RULES_MAX));
         }
     }
 }

@@ -94,6 +94,21 @@ public final class PartNumbers {
                                 type.shape().next()));
     }
 
+    /** See {@link dev.hedgerow.schema.Schemas#continuing}. */
+    public static Schema continuing(Schema schema, List<Schema> versions) {
+        return reshaped(
+                schema,
+                schema.version(),
+                schema.nextNumber(),
+                type ->
+                        new RowDefinition(
+                                type.properties(),
+                                type.key().stream().map(Property::number).toList(),
+                                type.constraints(),
+                                next(type, versions),
+                                type.shape().conversions()));
+    }
+
     private static Schema reshaped(
             Schema schema, int version, int nextNumber, Function<EntityType, RowDefinition> shape) {
         Map<String, NodeType> nodes = new LinkedHashMap<>();

@@ -113,6 +113,9 @@ public final class SchemaCodec {
     }
 
     private static IndexOptions options(Tuple rule) {
+        if (rule.tuple(6).size() + rule.tuple(7).size() + rule.tuple(8).size() == 0) {
+            return IndexOptions.NONE;
+        }
         List<String> pairs = strings(rule.tuple(6));
         var settings = new HashMap<String, String>();
         for (int i = 0; i < pairs.size(); i += 2) {

@@ -22,6 +22,9 @@ import java.util.Optional;
  * of open graphs.
  */
 public final class SystemTypes {
+    /** The most rules of an open schema. */
+    public static final int RULES_MAX = 5_000;
+
     /** The annotation of an open graph's node type that has its seed. */
     public static final String SEED = "seed";
 

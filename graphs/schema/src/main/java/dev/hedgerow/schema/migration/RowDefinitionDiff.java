@@ -315,16 +315,15 @@ final class RowDefinitionDiff {
 
     private List<Constraint> constraints() {
         var result = new ArrayList<Constraint>();
-
+        var existing = new HashMap<Constraint, Constraint>();
+        before.constraints().forEach(old -> existing.putIfAbsent(old.numbered(ANY), old));
+        var remaining = new HashSet<Constraint>();
         for (Constraint requested : after.constraints()) {
             Constraint now = PartNumbers.moved(requested, moved);
-            Optional<Constraint> same =
-                    before.constraints().stream()
-                            .filter(old -> old.numbered(ANY).equals(now.numbered(ANY)))
-                            .findFirst();
-            if (same.isPresent()) {
-
-                result.add(same.get());
+            remaining.add(now.numbered(ANY));
+            Constraint same = existing.get(now.numbered(ANY));
+            if (same != null) {
+                result.add(same);
             } else {
                 int number =
                         byNumber ? requested.number() : twin(now).orElseGet(() -> nextConstraint++);
@@ -333,7 +332,7 @@ final class RowDefinitionDiff {
         }
         for (Constraint old : before.constraints()) {
             Constraint carried = PartNumbers.moved(old, successors).numbered(ANY);
-            if (result.stream().noneMatch(now -> now.numbered(ANY).equals(carried))) {
+            if (!remaining.contains(carried)) {
                 steps.add(new SchemaStep.DropConstraint(before, old));
             }
         }

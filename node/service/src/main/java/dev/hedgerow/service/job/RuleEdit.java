@@ -58,7 +58,7 @@ public record RuleEdit(
                     Failure.SCHEMA_INVALID,
                     "The graph has types, and Cypher cannot change their rules. Use 'hedgerow schema apply'");
         }
-        return Optional.of(Schemas.open(rules));
+        return Optional.of(Schemas.open(rules, schema));
     }
 
     private static boolean isImplied(LabelRule rule, Schema schema, List<LabelRule> rules) {
@@ -92,8 +92,8 @@ public record RuleEdit(
 
     private static boolean isOnSame(LabelRule one, LabelRule other) {
         return one.isOfNodes() == other.isOfNodes()
-                && Set.copyOf(one.labels()).equals(Set.copyOf(other.labels()))
-                && one.properties().equals(other.properties());
+                && one.properties().equals(other.properties())
+                && Set.copyOf(one.labels()).equals(Set.copyOf(other.labels()));
     }
 
     private boolean add(LabelRule rule, List<LabelRule> rules) {
