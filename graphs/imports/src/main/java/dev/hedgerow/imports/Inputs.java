@@ -2,6 +2,7 @@ package dev.hedgerow.imports;
 
 import dev.hedgerow.imports.format.BadRows;
 import dev.hedgerow.imports.format.FileFormat;
+import dev.hedgerow.imports.format.ForeignFormats;
 import dev.hedgerow.imports.format.GraphColumn;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -44,6 +45,9 @@ final class Inputs {
         var graphs = new ArrayList<InputFile>();
         for (InputFile given : files) {
             InputFile file = inputs.withHeader(given);
+            if (file.format() == FileFormat.JSON_LINES) {
+                ForeignFormats.rejectDocument(file.path(), file.first(2));
+            }
             if (file.format() == FileFormat.GRAPHML
                     || (!file.isTyped() && GraphColumn.isGraph(file.columns()))) {
                 graphs.add(file);

@@ -45,7 +45,9 @@ final class RowFiles implements AutoCloseable {
 
     private Target create(String name) {
         try {
-            Path file = Files.createDirectories(folder.resolve("" + files.size())).resolve(name);
+            // a load would unpack a file of that name
+            String plain = name.replaceFirst("(?i)(?<=.)(\\.gz)+$", "");
+            Path file = Files.createDirectories(folder.resolve("" + files.size())).resolve(plain);
             files.add(file);
             var stream = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);
             return new Target(new RowWriter(stream, name));

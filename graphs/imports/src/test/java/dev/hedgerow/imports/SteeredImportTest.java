@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Dialects, chosen references and other formats, down to the rows. {@link ProposalCasesTest} has
@@ -235,6 +237,67 @@ class SteeredImportTest {
                 .hasMessageContaining("is one JSON document");
         assertThatThrownBy(() -> propose(file("a.gexf", "<?xml version='1.0'?><gexf/>")))
                 .hasMessageContaining("is XML, but not GraphML");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            quoteCharacter = '§',
+            textBlock =
+                    """
+                    a.txt => // hives\\nCREATE (a:A {x: 1, y: 2}); => a Cypher script
+                    a.cypher => :begin\\nCREATE (a); => apoc.export.cypher
+                    a.json => {"type":"node","id":"0","labels":["A"],"properties":{}} => apoc.export.json
+                    a.csv => "_id","_labels","_start"\\n"0",":A", => apoc.export.csv
+                    a.jsonl => {"type":"entity","name":"Ines","entityType":"person"} => MCP memory
+                    a.csv => Person.id|Person.id\\n1|2 => LDBC
+                    a.txt => # Nodes: 2\\n# From\\tTo\\n0\\t1 => an edge list
+                    a.txt => 0 1\\n0 2 => an edge list
+                    a.txt => graph [\\n directed 1 => GML
+                    a.json => {"nodes": [{"id": 1}], "links": []} => node-link
+                    a.json => {"rows": [{"id": 1}, {"id": 2}]} => one JSON document
+                    a.txt => <http://a/b> <http://a/c> "d, e" . => N-Triples
+                    a.net => *Vertices 1\\n1 "A" => Pajek
+                    a.txt => digraph g {\\n a -> b\\n} => Graphviz
+                    a.md => Calm, warm\\nDry, cold => Markdown
+                    a.txt => The hives were calm.\\nOlaf comes. => an unknown format
+                    a.txt => {"a": 1, "b": 2} => is JSON
+                    a => #!/bin/sh\\necho a, b => a script
+                    a.sql => SELECT a, b FROM c => is SQL
+                    a.csv => version https://git-lfs.github.com/spec/v1\\nsize 7 => Git LFS
+                    a.parquet => version https://git-lfs.github.com/spec/v1\\nsize 7 => Git LFS
+                    """)
+    void formatWithoutAReaderIsRejectedByName(String name, String text, String format) {
+        assertThatThrownBy(() -> propose(file(name, text.translateEscapes())))
+                .hasMessageContaining(format);
+    }
+
+    @Test
+    void tableOfAKuzuExportIsRejected() throws IOException {
+        file("copy.cypher", "");
+        file("schema.cypher", "");
+
+        assertThatThrownBy(() -> propose(file("Hive.csv", "a.id\n1\n")))
+                .hasMessageContaining("Kuzu");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            textBlock =
+                    """
+                    a.csv => full name\\nAnn Lee
+                    a.txt => #id\\tsize\\n1\\t2
+                    a.csv => match,create table\\n1,2
+                    a.json => {"type": "node", "id": 1}
+                    a.jsonl => {"id": 1, "nodes": [{"id": 2}]}
+                    """)
+    void tableThatResemblesAnotherFormatIsRead(String name, String text) throws IOException {
+        assertThat(
+                        rows(propose(file(name, text.translateEscapes())))
+                                .lines()
+                                .filter(line -> !line.isBlank()))
+                .hasSize(1);
     }
 
     @Test

@@ -37,7 +37,11 @@ public record TableMap(
     public record ForeignKey(List<String> columns, String target) {}
 
     /** A {@link ForeignKey} with the name of its edge type. */
-    public record Reference(String edge, List<String> columns, String target) {}
+    public record Reference(String edge, List<String> columns, String target) {
+        public ForeignKey key() {
+            return new ForeignKey(columns, target);
+        }
+    }
 
     public Optional<Column> column(String name) {
         return columns.stream().filter(each -> each.name().equals(name)).findFirst();

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,16 +58,32 @@ public final class TableRows {
             List<TableMap> tables,
             Optional<Database.Tenant> tenant,
             Set<String> skipped) {
+        Function<TableMap, Optional<Database.Tenant>> own =
+                table -> tenant.filter(each -> table.column(each.column()).isPresent());
+        var spellings =
+                new KeySpellings(
+                        tables, table -> keys(database, table, own.apply(table)), (_, _) -> false);
         return new FlatIterator<>(
                 tables.iterator(),
                 table -> {
                     var converter = new TableRows(table, skipped);
                     return new FlatIterator<>(
-                            database.rows(
-                                    table,
-                                    tenant.filter(each -> table.column(each.column()).isPresent())),
-                            row -> converter.rows(row).iterator());
+                            database.rows(table, own.apply(table)),
+                            row -> converter.rows(row, spellings).iterator());
                 });
+    }
+
+    private static Iterator<List<Object>> keys(
+            Database database, TableMap table, Optional<Database.Tenant> tenant) {
+        TableMap narrow =
+                table.withColumns(
+                        table.mapped().stream()
+                                .filter(each -> table.key().contains(each.name()))
+                                .toList());
+        var converter = new TableRows(narrow, Set.of());
+        return new FlatIterator<>(
+                database.rows(narrow, tenant),
+                row -> List.of(converter.key(table.key(), row)).iterator());
     }
 
     public TableMap table() {
@@ -114,16 +131,22 @@ public final class TableRows {
         return key;
     }
 
+    /** The key of the row that a foreign key refers to; shorter if one of its values is null. */
+    public List<Object> target(
+            TableMap.ForeignKey key, Map<String, @Nullable Object> row, KeySpellings spellings) {
+        return spellings.target(table, key.columns(), key.target(), key(key.columns(), row));
+    }
+
     /**
      * The node with the edges of its references, or the edge of a join table. Nothing for a skipped
      * row.
      */
-    public List<Row> rows(Map<String, @Nullable Object> row) {
+    public List<Row> rows(Map<String, @Nullable Object> row, KeySpellings spellings) {
         List<Object> key = key(table.key(), row);
         var place = new SourceLocation(place(table.table(), key), 0);
         if (skipped.contains(place.file())
                 || table.ends().stream()
-                        .anyMatch(end -> isSkipped(end.target(), key(end.columns(), row)))) {
+                        .anyMatch(end -> isSkipped(end.target(), target(end, row, spellings)))) {
             return List.of();
         }
         var properties = new LinkedHashMap<String, @Nullable Object>();
@@ -133,8 +156,8 @@ public final class TableRows {
                     edge(
                             place,
                             table.type(),
-                            key(table.ends().getFirst().columns(), row),
-                            key(table.ends().getLast().columns(), row),
+                            target(table.ends().getFirst(), row, spellings),
+                            target(table.ends().getLast(), row, spellings),
                             properties));
         }
         var rows = new ArrayList<Row>();
@@ -147,7 +170,7 @@ public final class TableRows {
                         Optional.empty(),
                         properties));
         for (TableMap.Reference reference : table.references()) {
-            List<Object> target = key(reference.columns(), row);
+            List<Object> target = target(reference.key(), row, spellings);
             String at = place.file() + " " + reference.edge();
             // a foreign key with a null refers to nothing, as with SQL's MATCH SIMPLE
             if (target.size() == reference.columns().size()

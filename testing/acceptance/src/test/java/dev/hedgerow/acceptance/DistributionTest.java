@@ -2,11 +2,16 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,5 +58,51 @@ class DistributionTest {
                     .contains("dev.hedgerow.server.Main")
                     .doesNotContain(SLOW);
         }
+    }
+
+    @Test
+    @SystemTier
+    void classArchiveOfARunThatEndedEarlyIsWrittenAgain() throws IOException {
+        Path home = folder.resolve("copy");
+        Path lib = Files.createDirectories(home.resolve("lib"));
+        Files.copy(
+                PackagedNode.distribution().resolve("bin/hedgerow"),
+                Files.createDirectory(home.resolve("bin")).resolve("hedgerow"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        try (var jars =
+                Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
+            for (Path jar : jars) {
+                Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar.toAbsolutePath());
+            }
+        }
+        var command = new PackagedCommand(home, folder);
+        command.run(Map.of(), "help", "up");
+        assertThat(archives(lib)).isEmpty();
+        command.run(Map.of(), "up", "--no-such-setting", "1");
+        command.run(Map.of(), "query");
+        Map<String, Long> small = archives(lib);
+
+        try (var node =
+                new PackagedNode(home, folder.resolve("data"), AcceptanceFixture.ENVIRONMENT)) {
+            node.start();
+            command.run(node, "status");
+            node.terminate();
+        }
+        Map<String, Long> full = archives(lib);
+        command.run(Map.of(), "help", "up");
+        command.run(Map.of(), "query");
+
+        assertThat(small)
+                .hasSize(2)
+                .allSatisfy((name, bytes) -> assertThat(full.get(name)).isGreaterThan(3 * bytes));
+        assertThat(archives(lib)).isEqualTo(full);
+    }
+
+    private static Map<String, Long> archives(Path lib) throws IOException {
+        var sizes = new TreeMap<String, Long>();
+        try (var files = Files.newDirectoryStream(lib, "*.jsa")) {
+            files.forEach(file -> sizes.put(file.toString(), file.toFile().length()));
+        }
+        return sizes;
     }
 }

@@ -12,13 +12,13 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -121,10 +121,11 @@ public final class QueryCommands {
                             session.terminal().out().flush();
                         },
                         failure -> session.print(String.valueOf(failure.getMessage())));
-        if (Objects.requireNonNull(System.console()).isTerminal()) {
+        Console console = System.console();
+        if (console != null && console.isTerminal()) {
             shell.interact();
         } else {
-            shell.run(InputFiles.standard());
+            var _ = shell.run(InputFiles.standard(), session.terminal().err()::println);
         }
         return 0;
     }

@@ -286,7 +286,13 @@ public final class SchemaCommands {
         Schema.Plan plan = graph.applySchema(wanted(graphAddress, file, confirmed));
         Optional<Operation> operation = plan.operation();
         if (operation.isEmpty() || noWait) {
-            return session.answer(plan, this::print);
+            return session.answer(
+                    plan,
+                    each -> {
+                        print(each);
+                        operation.ifPresent(
+                                o -> session.print("Started %s %s".formatted(o.kind(), o.id())));
+                    });
         }
         if (yes && !session.json()) {
             print(plan);

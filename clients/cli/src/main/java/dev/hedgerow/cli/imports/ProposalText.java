@@ -150,14 +150,7 @@ final class ProposalText {
                     case NOT_FINITE ->
                             "%s with %s in %s, which no property can hold; these values become null"
                                     .formatted(rows, examples, column);
-                    case POSSIBLE_REFERENCE ->
-                            "%s may refer to %s; it stays a property without --ref %s.%s=%s"
-                                    .formatted(
-                                            column,
-                                            String.join(" or ", problem.examples()),
-                                            problem.table().split(", ", 2)[0],
-                                            column,
-                                            type);
+                    case POSSIBLE_REFERENCE -> possibleReference(problem);
                     case UNCLEAR_DATE ->
                             column
                                     + " has dates that can begin with the day or the month; it stays a string without --date-order";
@@ -188,5 +181,16 @@ final class ProposalText {
                         : "the type %s decides".formatted(type);
         return "%s has values such as %s, whose separator can mean thousands or decimals; %s"
                 .formatted(column, examples, choice);
+    }
+
+    /** The values fit every candidate, so none is preferred. */
+    private static String possibleReference(RowProblem problem) {
+        String option =
+                "--ref %s.%s=".formatted(problem.table().split(", ", 2)[0], problem.column());
+        return "%s may refer to %s; it stays a property without %s"
+                .formatted(
+                        problem.column(),
+                        String.join(" or ", problem.examples()),
+                        option + String.join(" or " + option, problem.examples()));
     }
 }

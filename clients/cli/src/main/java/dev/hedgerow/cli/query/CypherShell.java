@@ -1,9 +1,13 @@
 package dev.hedgerow.cli.query;
 
+import dev.hedgerow.cli.query.StatementReader.Statement;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jline.reader.EOFError;
 import org.jline.reader.EndOfFileException;
@@ -15,13 +19,15 @@ import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/** Reads queries from a terminal and runs each of them. */
+/** Reads queries from a terminal or a script, and runs each of them. */
 public final class CypherShell {
+    private static final List<String> EXITS = List.of(":exit", ":quit");
+
     private final String prompt;
     private final CypherCompleter completer;
     private final Path history;
     private final Consumer<String> query;
-    private final Consumer<ClientException> failure;
+    private final Consumer<RuntimeException> failure;
 
     /**
      * @param prompt the graph
@@ -34,7 +40,7 @@ public final class CypherShell {
             dev.hedgerow.api.Schema schema,
             Path history,
             Consumer<String> query,
-            Consumer<ClientException> failure) {
+            Consumer<RuntimeException> failure) {
         this.prompt = prompt;
         this.completer = new CypherCompleter(schema);
         this.history = history;
@@ -42,13 +48,36 @@ public final class CypherShell {
         this.failure = failure;
     }
 
-    /** Runs the statements of a text, for input that is no terminal. */
-    public void run(String text) {
-        StatementReader.Result statements = StatementReader.read(text);
-        statements.complete().forEach(query);
-        if (!statements.rest().isEmpty()) {
-            query.accept(statements.rest());
+    /**
+     * Runs the statements of a text, each as a transaction, until one fails.
+     *
+     * @param stopped gets a sentence about the statement that fails, before its exception
+     * @return false if the text ends the shell
+     * @throws HedgerowException INVALID_REQUEST for an unknown command, before anything has run
+     */
+    public boolean run(String text, Consumer<String> stopped) {
+        List<Statement> all = StatementReader.read(text);
+        List<Statement> statements =
+                all.stream().takeWhile(each -> !EXITS.contains(each.text())).toList();
+        for (Statement each : statements) {
+            if (each.isCommand()) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "The shell has no command '%.40s' (line %d), only :exit. Each statement is a transaction: remove that line"
+                                .formatted(each.text(), each.line()));
+            }
         }
+        for (Statement each : statements) {
+            try {
+                query.accept(each.text());
+            } catch (ClientException e) {
+                stopped.accept(
+                        "The script stops at the statement in line %d; those before it are committed."
+                                .formatted(each.line()));
+                throw e;
+            }
+        }
+        return statements.size() == all.size();
     }
 
     /**
@@ -75,16 +104,12 @@ public final class CypherShell {
 
     private boolean read(LineReader reader) {
         try {
-            String text = reader.readLine(prompt + "> ").strip();
-            if (text.equals(":exit") || text.equals(":quit")) {
-                return false;
-            }
-            run(text);
+            return run(reader.readLine(prompt + "> "), _ -> {});
         } catch (UserInterruptException _) {
             // Ctrl-C drops the text that was begun
         } catch (EndOfFileException _) {
             return false;
-        } catch (ClientException e) {
+        } catch (ClientException | HedgerowException e) {
             failure.accept(e);
         }
         return true;
@@ -94,10 +119,8 @@ public final class CypherShell {
     private static final class StatementParser extends DefaultParser {
         @Override
         public ParsedLine parse(String line, int cursor, ParseContext context) {
-            boolean complete = line.isBlank() || line.startsWith(":");
             if (context == ParseContext.ACCEPT_LINE
-                    && !complete
-                    && !StatementReader.read(line).rest().isEmpty()) {
+                    && !StatementReader.read(line).stream().allMatch(Statement::isEnded)) {
                 throw new EOFError(-1, -1, "The query has no semicolon yet", ";");
             }
             return super.parse(line, cursor, ParseContext.UNSPECIFIED);

@@ -3,41 +3,54 @@ package dev.hedgerow.cli.query;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits text into statements, which end with a semicolon outside of texts and comments. */
+/**
+ * Splits text into statements, which end with a semicolon outside of strings and comments. A
+ * command of the shell begins with a colon, and also ends with its line.
+ */
 final class StatementReader {
-    private final List<String> statements = new ArrayList<>();
-    private final StringBuilder rest = new StringBuilder();
-
     /**
-     * Statements of a text.
-     *
-     * @param complete without their semicolons
-     * @param rest after the last semicolon
+     * @param text without its semicolon and the comments before it
+     * @param line where it begins, from 1
+     * @param isEnded false for what follows the last semicolon
      */
-    record Result(List<String> complete, String rest) {}
+    record Statement(String text, int line, boolean isEnded) {
+        boolean isCommand() {
+            return text.startsWith(":");
+        }
+    }
 
     private StatementReader() {}
 
-    static Result read(String text) {
-        var reader = new StatementReader();
-        int at = 0;
-        while (at < text.length()) {
-            int end = reader.end(text, at);
-            String part = text.substring(at, end);
-            if (part.equals(";")) {
-                reader.statements.add(reader.rest.toString().strip());
-                reader.rest.setLength(0);
+    static List<Statement> read(String text) {
+        var statements = new ArrayList<Statement>();
+        var current = new StringBuilder();
+        int line = 1;
+        int begin = 1;
+        for (int at = text.startsWith("\ufeff") ? 1 : 0; at < text.length(); ) {
+            String part = text.substring(at, end(text, at));
+            boolean isComment =
+                    part.startsWith("//") || (part.startsWith("/*") && part.endsWith("*/"));
+            if (current.isEmpty()) {
+                begin = line;
+                current.append(part.equals(";") || part.isBlank() || isComment ? "" : part);
+            } else if (part.equals(";") || (current.charAt(0) == ':' && part.equals("\n"))) {
+                statements.add(new Statement(current.toString().strip(), begin, true));
+                current.setLength(0);
             } else {
-                reader.rest.append(part);
+                current.append(part);
             }
-            at = end;
+            line += (int) part.chars().filter(each -> each == '\n').count();
+            at += part.length();
         }
-        reader.statements.removeIf(String::isEmpty);
-        return new Result(List.copyOf(reader.statements), reader.rest.toString().strip());
+        if (!current.isEmpty()) {
+            statements.add(
+                    new Statement(current.toString().strip(), begin, current.charAt(0) == ':'));
+        }
+        return statements;
     }
 
     /** The end of the character, text or comment that begins here. */
-    private int end(String text, int from) {
+    private static int end(String text, int from) {
         char first = text.charAt(from);
         if (first == '\'' || first == '"' || first == '`') {
             return quoted(text, from, first);

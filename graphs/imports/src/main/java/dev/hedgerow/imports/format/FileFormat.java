@@ -57,38 +57,36 @@ public enum FileFormat {
      * @throws HedgerowException ROWS_INVALID with the name of a format that cannot be read
      */
     public static FileFormat of(Path path) {
-        String name =
-                String.valueOf(path.getFileName())
-                        .toLowerCase(Locale.ROOT)
-                        .replaceFirst("\\.gz$", "");
-        if (name.endsWith(".parquet") || name.endsWith(".pq")) {
+        String name = name(path);
+        String head = head(path).replaceFirst("^(" + UTF_8_MARK + ")?\\s*", "");
+        boolean isParquet = (name.endsWith(".parquet") || name.endsWith(".pq")) && !isPacked(path);
+        ForeignFormats.reject(path, name, isParquet && head.startsWith("PAR1") ? "" : head);
+        if (isParquet) {
             return PARQUET;
         }
-        String head = head(path).replaceFirst("^" + UTF_8_MARK, "").stripLeading();
         boolean isXml = XML.matcher(head).lookingAt();
         if (name.endsWith(".graphml") || (isXml && head.contains("<graphml"))) {
             return GRAPHML;
         }
         if (isXml) {
-            throw unsupported(path, "XML, but not GraphML: convert it to GraphML or CSV");
-        }
-        if (head.startsWith("PK\3\4") || head.startsWith("\u00d0\u00cf\21\u00e0")) {
-            throw unsupported(
-                    path, "a spreadsheet or a ZIP archive: save each sheet as CSV, or unpack it");
+            throw ForeignFormats.unsupported(
+                    path, "XML, but not GraphML: convert it to GraphML or CSV");
         }
         if (!name.matches(".*\\.(jsonl|ndjson|json)")) {
+            ForeignFormats.rejectUnlessCsv(path, name, head);
             return CSV;
         }
         if (OPEN_OBJECT.matcher(head).lookingAt()) {
-            throw unsupported(
-                    path,
-                    "one JSON document: write each of its arrays of rows to a file, for example with jq .nodes");
+            throw ForeignFormats.document(path, head.contains("\"nodes\""));
         }
         return head.startsWith("[") ? JSON_ARRAY : JSON_LINES;
     }
 
-    private static HedgerowException unsupported(Path path, String what) {
-        return HedgerowException.of(Failure.ROWS_INVALID, "%s is %s".formatted(path, what));
+    /** The name of a file in lower case, without {@code .gz}. */
+    static String name(Path path) {
+        return String.valueOf(path.getFileName())
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("\\.gz$", "");
     }
 
     /** Opens a file of this format. The caller closes the source. */

@@ -107,7 +107,9 @@ public final class JdbcDatabase implements Database {
                 String digits =
                         type.orElse("").contains("Decimal")
                                 ? "(%d,%d)".formatted(result.getPrecision(i), result.getScale(i))
-                                : "";
+                                : result.getColumnTypeName(i).equals("bpchar")
+                                        ? "(%d)".formatted(result.getPrecision(i))
+                                        : "";
                 columns.add(
                         new TableMap.Column(
                                 result.getColumnLabel(i),

@@ -129,6 +129,41 @@ class PostgresSourceTest {
     }
 
     @Test
+    void foreignKeysIgnorePaddingAndCaseAsInTheDatabase() {
+        sql(
+                """
+                CREATE EXTENSION citext;
+                CREATE TABLE lands (code char(3) PRIMARY KEY);
+                CREATE TABLE tags (name text PRIMARY KEY);
+                CREATE TABLE users (mail citext PRIMARY KEY);
+                CREATE TABLE posts (id int PRIMARY KEY, mail citext REFERENCES users, land varchar(3) REFERENCES lands, tag char(5) REFERENCES tags);
+                CREATE TABLE visits (mail citext REFERENCES users, land char(5) REFERENCES lands, PRIMARY KEY (mail, land));
+                INSERT INTO lands VALUES ('NO'); INSERT INTO tags VALUES ('a'); INSERT INTO users VALUES ('Ann'), ('bob');
+                INSERT INTO posts VALUES (1, 'ann', 'NO', 'a'), (2, 'BOB', 'NO', 'a'); INSERT INTO visits VALUES ('ANN', 'NO')
+                """);
+        FedGraph graph = follow("g");
+        String posts =
+                "MATCH (p:Post)-->(u:User), (p)-->(:Land), (p)-->(:Tag) RETURN p.id, p.mail, u.mail ORDER BY p.id";
+        String visits = "MATCH (u:User)-->(:Land) RETURN u.mail ORDER BY u.mail";
+        for (String change :
+                List.of(
+                        "SELECT 1",
+                        "INSERT INTO users VALUES ('Cid'); INSERT INTO posts VALUES (3, 'cID', 'NO', 'a'), (4, 'aNN', 'NO', 'a'), (5, 'Bob', 'NO', 'a')",
+                        "UPDATE posts SET mail = 'CID' WHERE id < 4; DELETE FROM visits; INSERT INTO visits VALUES ('cid', 'NO')",
+                        "UPDATE users SET mail = 'CID' WHERE mail = 'cid'")) {
+            sql(change);
+            graph.await(
+                    () -> graph.rows(posts),
+                    sql(
+                            "SELECT id, p.mail, u.mail FROM posts p JOIN users u USING (mail) ORDER BY id"));
+            graph.await(
+                    () -> graph.rows(visits),
+                    sql("SELECT u.mail FROM visits JOIN users u USING (mail)"));
+        }
+        assertThat(graph.commits("follow")).hasSize(2);
+    }
+
+    @Test
     void randomTransactionsLeaveTheGraphEqualToTheTables() {
         var random = new Random(Seeds.next());
         sql(

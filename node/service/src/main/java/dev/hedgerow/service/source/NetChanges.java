@@ -11,16 +11,21 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.sources.ChangeLog;
+import dev.hedgerow.sources.KeySpellings;
 import dev.hedgerow.sources.TableMap;
 import dev.hedgerow.sources.TableRows;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The net effect of some transactions on a graph: one row for each changed node and edge. */
@@ -36,8 +41,55 @@ final class NetChanges {
     private final GraphView view;
     private final Map<RowId, State> states = new LinkedHashMap<>();
 
-    NetChanges(GraphView view) {
+    private final Map<String, TableRows> tables;
+    private final KeySpellings spellings;
+
+    /**
+     * @param tables by their names
+     */
+    NetChanges(GraphView view, Map<String, TableRows> tables) {
         this.view = view;
+        this.tables = tables;
+        this.spellings =
+                new KeySpellings(
+                        tables.values().stream().map(TableRows::table).toList(),
+                        this::keys,
+                        this::has);
+    }
+
+    /** The keys in the graph and in the changes. Those of deleted rows still find their edges. */
+    private Iterator<List<Object>> keys(TableMap table) {
+        Iterable<Node> stored = view.nodes(view.schema().node(table.type()).orElseThrow());
+        return Stream.concat(
+                        StreamSupport.stream(stored.spliterator(), false).map(Node::key),
+                        states.keySet().stream()
+                                .filter(id -> id.table().table().equals(table))
+                                .map(RowId::key))
+                .iterator();
+    }
+
+    private boolean has(TableMap table, List<Object> key) {
+        return states.containsKey(new RowId(Objects.requireNonNull(tables.get(table.table())), key))
+                || valid(() -> view.node(new EntityKey.NodeKey(table.type(), key))).isPresent();
+    }
+
+    /**
+     * A table in which a {@code citext} key has changed only its case. The rows that refer to it
+     * need not change, so the log does not tell which edges move to the new node.
+     */
+    Optional<String> respelled() {
+        var seen = new HashSet<RowId>();
+        return states.keySet().stream()
+                .filter(id ->
+                        id.table().table().ends().isEmpty()
+                                && KeySpellings.ignoresCase(id.table().table()))
+                .filter(id ->
+                        !seen.add(
+                                new RowId(
+                                        id.table(),
+                                        KeySpellings.folded(id.table().table(), id.key()))))
+                .map(id -> id.table().table().table())
+                .findFirst();
     }
 
     /**
@@ -104,8 +156,8 @@ final class NetChanges {
                         view.edge(
                                 new EntityKey.EdgeKey(
                                         table.table().type(),
-                                        table.key(ends.getFirst().columns(), cells),
-                                        table.key(ends.getLast().columns(), cells),
+                                        table.target(ends.getFirst(), cells, spellings),
+                                        table.target(ends.getLast(), cells, spellings),
                                         List.of())));
     }
 
@@ -128,7 +180,7 @@ final class NetChanges {
         var merged = new ArrayList<Row>();
         states.forEach((id, state) -> {
             TableRows table = id.table();
-            List<Row> rows = state.exists() ? table.rows(state.cells()) : List.of();
+            List<Row> rows = state.exists() ? table.rows(state.cells(), spellings) : List.of();
             merged.addAll(rows);
             if (rows.isEmpty()) {
                 node(table, state.cells()).map(NetChanges::deletion).ifPresent(nodes::add);
@@ -144,7 +196,7 @@ final class NetChanges {
     private void deleteOldReferences(
             TableRows table, Node node, Map<String, @Nullable Object> cells, List<Row> deletions) {
         for (TableMap.Reference reference : table.table().references()) {
-            List<Object> target = table.key(reference.columns(), cells);
+            List<Object> target = table.target(reference.key(), cells, spellings);
             Optional<EntityKey.EdgeKey> stays =
                     target.size() < reference.columns().size()
                             ? Optional.empty()

@@ -157,7 +157,7 @@ final class Subscriber {
 
     private List<Row> net(BiFunction<ValueType, Object, @Nullable Object> values) {
         try (GraphView view = graph.view(ViewAddress.MAIN)) {
-            var net = new NetChanges(view);
+            var net = new NetChanges(view, tables);
             for (ChangeLog.Change change : batch) {
                 TableRows table = rows(change.table());
                 if (!net.add(
@@ -167,6 +167,11 @@ final class Subscriber {
                     invalidate(Long.MAX_VALUE, "the log lacks a value of " + change.table());
                 }
             }
+            net.respelled()
+                    .ifPresent(table ->
+                            invalidate(
+                                    Long.MAX_VALUE,
+                                    "a key of %s has changed its case".formatted(table)));
             return net.rows();
         }
     }

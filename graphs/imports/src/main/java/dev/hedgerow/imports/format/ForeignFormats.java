@@ -1,0 +1,205 @@
+package dev.hedgerow.imports.format;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes files that have no reader, by signatures as in {@code file(1)}. Nearly any text is
+ * valid CSV, so they would become a graph of their lines.
+ */
+public final class ForeignFormats {
+    private static final String CONVERT = ": convert it to CSV or GraphML";
+    private static final String TABLES = ": write a CSV file for each type of node and edge";
+    private static final String UNPACK = ": unpack it; only .gz files are unpacked";
+    private static final String COMMENTS =
+            "(?:\\s*+(?://|#|--)[^\\n]*+|\\s*+/\\*(?s:.*?)\\*/)*+\\s*+";
+    private static final String EDGE = "[0-9]++[ \\t]++[0-9]++[-+.eE0-9 \\t]*+\\r?(?:\\n|\\z)";
+    private static final Pattern TABLE_NAME = Pattern.compile(".*\\.(csv|tsv|tab|psv)");
+    private static final Pattern SEVERAL_COLUMNS = Pattern.compile("[^\\n]*[,;|\\t]|\\z");
+
+    /**
+     * @param extensions of names that have the format whatever their content is
+     * @param head matches the first bytes, read as ISO 8859-1
+     */
+    private record Signature(List<String> extensions, Pattern head, String description) {
+        Signature(String extensions, String head, String description) {
+            this(List.of(extensions.split(" ", -1)), Pattern.compile(head), description);
+        }
+    }
+
+    private static final List<Signature> SIGNATURES =
+            List.of(
+                    new Signature(
+                            "",
+                            "version https://git-lfs\\.",
+                            "a pointer of Git LFS: fetch the file with 'git lfs pull'"),
+                    new Signature(
+                            "",
+                            "PK\\x03\\x04|\\xd0\\xcf\\x11\\xe0",
+                            "a spreadsheet or a ZIP archive: save each sheet as CSV, or unpack it"),
+                    new Signature(
+                            "",
+                            "\\x1f\\x8b",
+                            "compressed with gzip: give it a name that ends with .gz"),
+                    new Signature("", "\\x28\\xb5\\x2f\\xfd", "compressed with Zstandard" + UNPACK),
+                    new Signature("", "BZh[1-9]1AY", "compressed with bzip2" + UNPACK),
+                    new Signature("", "\\xfd7zXZ", "compressed with xz" + UNPACK),
+                    new Signature("tar tgz", "(?s).{257}ustar[\\x00 ]", "a tar archive: unpack it"),
+                    new Signature(
+                            "",
+                            "PAR1\\x15",
+                            "Parquet: give it a name that ends with .parquet, and do not compress it"),
+                    new Signature("", "ARROW1\\x00", "an Arrow file: convert it to Parquet"),
+                    new Signature("", "Obj\\x01", "an Avro file: convert it to Parquet"),
+                    new Signature(
+                            "",
+                            "SQLite format 3\\x00",
+                            "an SQLite database: export its tables as CSV"),
+                    new Signature("", "%PDF-", "a PDF document, not a table"),
+                    new Signature(
+                            "",
+                            ":begin\\s",
+                            "a Cypher script of apoc.export.cypher: create a graph, and run grep -v '^:' FILE | hedgerow shell GRAPH"),
+                    new Signature(
+                            "cypher cql cyp",
+                            COMMENTS
+                                    + "(?i:(?:CREATE|MERGE|MATCH)\\s*\\(|CREATE CONSTRAINT\\s|UNWIND\\s+[\\[$])",
+                            "a Cypher script: create a graph, and run hedgerow shell GRAPH < FILE"),
+                    new Signature(
+                            "sql",
+                            COMMENTS
+                                    + "(?i:CREATE TABLE|INSERT INTO)\\s+\\S+\\s*(?i:\\(|VALUES|NOT)|PGDMP",
+                            "SQL: load it into PostgreSQL, and import the address of that database"),
+                    new Signature("sh py js", "#!/", "a script, not a table"),
+                    new Signature(
+                            "md markdown rst", "(?!)", "Markdown or similar prose, not a table"),
+                    new Signature(
+                            "yaml yml",
+                            "(?!)",
+                            "YAML: convert it to JSON with one object for each row"),
+                    new Signature(
+                            "",
+                            "\"?_id\"?,\"?_labels\\b|\"?_start\"?,\"?_end\"?,\"?_type\\b",
+                            "the CSV of apoc.export.csv: export it with bulkImport: true, or import the address of the database"),
+                    new Signature(
+                            "",
+                            "\\{\"type\": ?\"(?:node\", ?\"id\":[^,]*+, ?\"labels\"|relationship\",[^\\n]*\"start\": ?\\{)",
+                            "the JSON of apoc.export.json: use apoc.export.graphml, or import the address of the database"),
+                    new Signature(
+                            "",
+                            "\\{\"type\": ?\"(?:entity\",[^\\n]*\"entityType\"|relation\",[^\\n]*\"relationType\")",
+                            "the file of the MCP memory server" + TABLES),
+                    new Signature(
+                            "",
+                            "(\\w++\\.id)\\|\\1\\b",
+                            "a file of LDBC SNB whose ends have the same name: name its columns differently"),
+                    new Signature(
+                            "gml",
+                            COMMENTS + "(?:(?:Creator|Version)\\b[^\\n]*+\\s*+)*+graph\\s*+\\[",
+                            "GML" + CONVERT),
+                    new Signature(
+                            "dot gv",
+                            COMMENTS + "(?:strict\\s++)?(?:di)?graph\\b[^\\n,{]*+\\s*+\\{",
+                            "Graphviz DOT" + CONVERT),
+                    new Signature(
+                            "paj",
+                            "(?:%[^\\n]*+\\s*+)*+(?i:\\*(?:Vertices|Network)\\s)",
+                            "a Pajek network" + CONVERT),
+                    new Signature(
+                            "nt nq",
+                            COMMENTS + "(?:<[a-z]++:[^>\\s]*+>|_:\\w++)\\s++<[a-z]++:",
+                            "RDF as N-Triples or N-Quads" + TABLES),
+                    new Signature(
+                            "ttl",
+                            COMMENTS + "(?i:@?prefix\\s++\\S*+|@?base)\\s++<",
+                            "RDF as Turtle" + TABLES),
+                    new Signature("", "%%MatrixMarket", "a Matrix Market file" + CONVERT),
+                    new Signature(
+                            "",
+                            "(?:[#%](?=[ \\r#%\\n])[^\\n]*+\\n)(?:[#%][^\\n]*+\\n)*+" + EDGE,
+                            "an edge list with comments, as SNAP has them" + TABLES),
+                    new Signature(
+                            "edgelist",
+                            "(?:[0-9]++ ++[0-9]++[-+.eE0-9 ]*+\\r?(?:\\n|\\z)){2}",
+                            "an edge list without a header" + TABLES));
+
+    private ForeignFormats() {}
+
+    /**
+     * @param name in lower case, without {@code .gz}
+     * @throws HedgerowException ROWS_INVALID with the name of the format
+     */
+    static void reject(Path path, String name, String head) {
+        if (Files.exists(path.resolveSibling("copy.cypher"))
+                && Files.exists(path.resolveSibling("schema.cypher"))) {
+            throw unsupported(
+                    path, "a part of Kuzu's EXPORT DATABASE" + TABLES + ", in another directory");
+        }
+        for (Signature each : SIGNATURES) {
+            if (each.head().matcher(head).lookingAt()) {
+                throw unsupported(path, each.description());
+            }
+        }
+        String extension = name.substring(name.lastIndexOf('.') + 1);
+        for (Signature each : SIGNATURES) {
+            if (name.matches(".+\\..+") && each.extensions().contains(extension)) {
+                throw unsupported(path, each.description());
+            }
+        }
+    }
+
+    /** Only its name tells a table with one column from any other text. */
+    static void rejectUnlessCsv(Path path, String name, String head) {
+        if (TABLE_NAME.matcher(name).matches()) {
+            return;
+        }
+        if (head.matches("(?s)(\\[\\s*+)?\\{\\s*+\".*")) {
+            throw unsupported(path, "JSON: give it a name that ends with .json or .jsonl");
+        }
+        if (!SEVERAL_COLUMNS.matcher(head).lookingAt()) {
+            throw unsupported(
+                    path,
+                    "of an unknown format: if it is a table with one column, give it a name that ends with .csv");
+        }
+    }
+
+    /**
+     * Rejects a {@code .json} file that is one object around arrays of rows.
+     *
+     * @param rows its first two
+     */
+    public static void rejectDocument(Path path, List<Map<String, @Nullable Object>> rows) {
+        if (rows.size() != 1 || !FileFormat.name(path).endsWith(".json")) {
+            return;
+        }
+        Map<String, @Nullable Object> only = rows.getFirst();
+        if (only.values().stream()
+                .anyMatch(each ->
+                        each instanceof List<?> list
+                                && !list.isEmpty()
+                                && list.getFirst() instanceof Map)) {
+            throw document(
+                    path,
+                    only.containsKey("nodes")
+                            && (only.containsKey("edges") || only.containsKey("links")));
+        }
+    }
+
+    static HedgerowException document(Path path, boolean isNodeLink) {
+        return unsupported(
+                path,
+                "one JSON document%s: write each of its arrays of rows to a file, for example with jq .nodes"
+                        .formatted(
+                                isNodeLink ? " in the node-link format of NetworkX and D3" : ""));
+    }
+
+    static HedgerowException unsupported(Path path, String what) {
+        return HedgerowException.of(Failure.ROWS_INVALID, "%s is %s".formatted(path, what));
+    }
+}
