@@ -101,6 +101,7 @@ public final class QueryCommands {
                 "Run Cypher queries one after the other",
                 "A query ends with a semicolon. Tab completes names, :exit ends the shell."
             })
+    @SuppressWarnings("SystemConsoleNull") // it is null again since JDK 25
     int shell(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress)
             throws IOException {
         var graph = session.node().graph(graphAddress.graph());

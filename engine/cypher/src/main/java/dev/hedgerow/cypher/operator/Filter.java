@@ -36,8 +36,8 @@ public record Filter(CompiledExpression condition, @Nullable Slot error) impleme
         Evaluator check =
                 (_, batch, row) -> {
                     for (int slot : slots) {
-                        if (batch.values(slot)[row] != null) {
-                            throw CypherError.ofValue((List<?>) batch.values(slot)[row]);
+                        if (batch.values(slot)[row] instanceof List<?> error) {
+                            throw CypherError.ofValue(error);
                         }
                     }
                     return true;

@@ -121,11 +121,15 @@ final class Summaries {
             siblings.add(operator(step, children));
             open.add(children);
         }
-        return isShallow(root, PLAN_DEPTH_MAX)
-                ? root
-                : operator(
-                        ROOT,
-                        steps.stream().<Object>map(step -> operator(step, List.of())).toList());
+        return isShallow(root, PLAN_DEPTH_MAX) ? root : operator(ROOT, flat(steps));
+    }
+
+    private static List<Object> flat(List<List<@Nullable Object>> steps) {
+        var operators = new ArrayList<Object>();
+        for (List<@Nullable Object> step : steps) {
+            operators.add(operator(step, List.of()));
+        }
+        return operators;
     }
 
     private static boolean isShallow(Object operator, int depth) {
