@@ -12,13 +12,13 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +101,7 @@ public final class QueryCommands {
                 "Run Cypher queries one after the other",
                 "A query ends with a semicolon. Tab completes names, :exit ends the shell."
             })
+    @SuppressWarnings("SystemConsoleNull") // it is null again since JDK 25
     int shell(@Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress)
             throws IOException {
         var graph = session.node().graph(graphAddress.graph());
@@ -121,10 +122,11 @@ public final class QueryCommands {
                             session.terminal().out().flush();
                         },
                         failure -> session.print(String.valueOf(failure.getMessage())));
-        if (Objects.requireNonNull(System.console()).isTerminal()) {
+        Console console = System.console();
+        if (console != null && console.isTerminal()) {
             shell.interact();
         } else {
-            shell.run(InputFiles.standard());
+            var _ = shell.run(InputFiles.standard(), session.terminal().err()::println);
         }
         return 0;
     }
