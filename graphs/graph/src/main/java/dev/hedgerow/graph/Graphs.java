@@ -233,13 +233,7 @@ public final class Graphs {
 
     private GraphContext context(GraphId id) {
         return new GraphContext(
-                id,
-                store,
-                environment,
-                schemas,
-                loads,
-                branch -> writes.accept(id, branch),
-                (tx, branch) -> backfills.request(tx, id, branch));
+                id, store, environment, schemas, loads, on -> writes.accept(id, on), backfills);
     }
 
     /**

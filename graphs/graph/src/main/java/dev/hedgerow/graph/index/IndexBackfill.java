@@ -81,7 +81,7 @@ public final class IndexBackfill {
             BranchOverlay state,
             RowMapper rows) {
         if (!unfilled(state, rows).isEmpty()) {
-            context.backfills().accept(tx, branch);
+            context.backfills().request(tx, context.id(), branch);
         }
     }
 

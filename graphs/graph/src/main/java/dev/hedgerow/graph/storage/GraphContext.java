@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.migration.PendingChange;
@@ -12,12 +13,10 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -35,7 +34,7 @@ public record GraphContext(
         SchemaVersions schemas,
         LoadRequest.Limits loads,
         Consumer<String> writes,
-        BiConsumer<Transaction, String> backfills) {
+        Branch.Backfills backfills) {
     /** Reports a write that has ended, and returns its outcome. */
     public <T> T written(String branch, T outcome) {
         writes.accept(branch);

@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -44,8 +45,13 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
         this.migration = migration;
     }
 
-    /** The stored request. */
-    public record Request(String graph, String branch, List<RuleEdit> edits) {}
+    /**
+     * The stored request.
+     *
+     * @param created of the branch, to tell it from a later one of that name
+     */
+    public record Request(
+            String graph, String branch, CommitTimestamp created, List<RuleEdit> edits) {}
 
     /**
      * Checks that the caller may make edits that change the schema, and returns the branch.
@@ -92,7 +98,8 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
         OperationId id =
                 operations.enqueue(
                         this,
-                        new Request(graph.id().value(), branch, edits),
+                        new Request(
+                                graph.id().value(), branch, graph.branch(branch).created(), edits),
                         Origin.of(principal.actor(), principal.tenant()));
         return hasChanged(id, operations.await(id, WAIT_MAX));
     }
@@ -149,7 +156,14 @@ public final class ChangeRule implements OperationType<ChangeRule.Request> {
                         tx -> {
                             // a merge can change the schema meanwhile: the read of the branch makes
                             // that a conflict
-                            var _ = graph.findBranch(tx, request.branch());
+                            if (graph.findBranch(tx, request.branch())
+                                    .filter(branch -> branch.created().equals(request.created()))
+                                    .isEmpty()) {
+                                throw HedgerowException.of(
+                                        Failure.BRANCH_NOT_FOUND,
+                                        "The branch '%s' was deleted while the command waited; nothing was changed"
+                                                .formatted(request.branch()));
+                            }
                             Schema current = graph.schema(request.branch());
                             return graph.changeSchema(
                                     tx,

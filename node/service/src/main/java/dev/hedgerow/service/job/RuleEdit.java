@@ -119,7 +119,7 @@ public record RuleEdit(
                                 rules.stream()
                                         .filter(other ->
                                                 isOnSame(rule, other)
-                                                        && excludes(rule.kind(), other.kind()))
+                                                        && rule.subject().equals(other.subject()))
                                         .findFirst());
         if (rival.isEmpty()) {
             return rules.add(rule);
@@ -142,13 +142,6 @@ public record RuleEdit(
                                 + "AlreadyExists",
                 "The %s cannot be created, because the %s already exists. Drop that one%s"
                         .formatted(rule, other, isSatisfied ? ", or add IF NOT EXISTS" : " first"));
-    }
-
-    /** A uniqueness constraint has a range index. */
-    private static boolean excludes(LabelRule.Kind one, LabelRule.Kind other) {
-        return one == other
-                || Stream.of(one, other)
-                        .allMatch(kind -> kind.isUnique() || kind == LabelRule.Kind.RANGE_INDEX);
     }
 
     private boolean drop(List<LabelRule> rules) {
