@@ -302,11 +302,21 @@ class OpenMergeTest {
             assertThat(conflicts(open))
                     .extracting(each -> each.kind().name())
                     .containsExactly("ID_COLLISION");
-            assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Base())))
+            assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Theirs())))
+                    .isInstanceOf(MergeOutcome.Conflicts.class);
+            assertThat(open.graph().merge(naming(open, new Resolution.Base())))
                     .isInstanceOf(MergeOutcome.Rejected.class);
-            assertThat(open.graph().merge(MERGE.otherwise(new Resolution.Ours())))
+            assertThat(open.graph().merge(naming(open, new Resolution.Ours())))
                     .isInstanceOf(MergeOutcome.Merged.class);
         }
+    }
+
+    /** The merge with a choice for each collision. */
+    private static MergeRequest naming(OpenStore open, Resolution choice) {
+        return MERGE.resolving(
+                conflicts(open).stream()
+                        .filter(each -> each.kind() == Kind.ID_COLLISION)
+                        .collect(Collectors.toMap(MergeConflict::id, _ -> choice)));
     }
 
     private static MergeRequest ofHead(OpenStore open, String branch, MergeRequest.Source source) {
@@ -329,6 +339,33 @@ class OpenMergeTest {
                                 .graph()
                                 .merge(ofHead(inherited, "dev", MergeRequest.Source.CHERRY_PICK)))
                 .isInstanceOf(MergeOutcome.Merged.class);
+    }
+
+    @Test
+    void collisionOfAPickedEntityIsJoinedByName() {
+        var open = forked("", "", "", "MERGE (p:Page {title: 'Hme'}) SET p.title = 'Home'");
+        var _ = open.graph().merge(ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK));
+        run(open, "main", "MATCH (p) SET p.views = 5, p.body = 'old'");
+        run(open, "dev", "MATCH (p) SET p.body = 'new'");
+
+        assertThat(
+                        merged(
+                                open,
+                                naming(open, new Resolution.Theirs()),
+                                "MATCH (p) RETURN p.views, p.body"))
+                .isEqualTo("[[5, new]]");
+    }
+
+    @Test
+    void changeOfADeletedEntityDoesNotReachTheNextOneWithItsId() {
+        var open = forked("", "", ORDER.formatted("Tea"), "MERGE (:Cart {user: 1})");
+        open.graph().createBranch(CreateBranch.of("pay", "ann"));
+        run(open, "pay", "MATCH (o:Order) SET o.paid = true");
+        run(open, "main", "MATCH (o:Order) DETACH DELETE o");
+        var _ = open.graph().merge(MERGE);
+
+        assertThat(open.graph().merge(MergeRequest.of("pay", "main", "ann")))
+                .isInstanceOf(MergeOutcome.Conflicts.class);
     }
 
     @Test
@@ -429,7 +466,7 @@ class OpenMergeTest {
             Map<String, Object> theirs = facts(open, "dev");
             assertThat(
                             conflicts(open).stream()
-                                    .filter(each -> each.kind().name().equals("ID_COLLISION"))
+                                    .filter(each -> each.kind() == Kind.ID_COLLISION)
                                     .map(each -> each.row().orElseThrow().id().toString()))
                     .as("seed %d, round %d", seed, round)
                     .containsExactlyInAnyOrderElementsOf(collisions(base, expected, theirs));
@@ -442,10 +479,11 @@ class OpenMergeTest {
             MergeOutcome outcome =
                     open.graph()
                             .merge(
-                                    MERGE.otherwise(
-                                            isByFacts
-                                                    ? new Resolution.Theirs()
-                                                    : new Resolution.Ours()));
+                                    naming(open, new Resolution.Ours())
+                                            .otherwise(
+                                                    isByFacts
+                                                            ? new Resolution.Theirs()
+                                                            : new Resolution.Ours()));
 
             assertThat(outcome)
                     .as("seed %d, round %d", seed, round)

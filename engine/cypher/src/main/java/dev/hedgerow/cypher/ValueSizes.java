@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.kernel.ResourceAccount.PackedList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,11 @@ public final class ValueSizes {
                     REFERENCE + 2 * OBJECT + elements(map.values()) + (long) ENTRY * map.size();
             default -> REFERENCE + OBJECT;
         };
+    }
+
+    /** Whether a list has only numbers, and no object for each. */
+    public static boolean isPacked(List<?> list) {
+        return list instanceof RangeList || list instanceof PackedList;
     }
 
     private static long elements(Collection<?> list) {

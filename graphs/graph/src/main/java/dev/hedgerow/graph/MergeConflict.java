@@ -52,8 +52,9 @@ public record MergeConflict(
         DUPLICATE,
         /**
          * In an open graph, each has created an entity with this derived id, and one of them has
-         * lost the identity since. Choosing a side makes them one entity, with the relationships of
-         * both. To keep both, a commit on the merged branch gives its entity another id.
+         * lost the identity since. Only a resolution that names it applies, and makes them one
+         * entity, with the relationships of both. To keep both, a commit on the merged branch gives
+         * its entity another id.
          */
         ID_COLLISION
     }

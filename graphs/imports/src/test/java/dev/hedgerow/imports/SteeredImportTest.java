@@ -261,6 +261,9 @@ class SteeredImportTest {
                     a.txt => digraph g {\\n a -> b\\n} => Graphviz
                     a.md => Calm, warm\\nDry, cold => Markdown
                     a.txt => The hives were calm.\\nOlaf comes. => an unknown format
+                    a.txt => Hello there, this is a note.\\nThat is all, folks. => an unknown format
+                    a.txt => nodedef>name VARCHAR,label VARCHAR\\na,A => GDF
+                    a.json => {"elements": {"nodes": [{"data": {"id": "a"}}]}} => Cytoscape
                     a.txt => {"a": 1, "b": 2} => is JSON
                     a => #!/bin/sh\\necho a, b => a script
                     a.sql => SELECT a, b FROM c => is SQL
@@ -289,6 +292,10 @@ class SteeredImportTest {
                     a.csv => full name\\nAnn Lee
                     a.txt => #id\\tsize\\n1\\t2
                     a.csv => match,create table\\n1,2
+                    a.csv => Match (ID),Home\\n1,2
+                    a.csv => graph [id],nodes\\n1,2
+                    a.tsv => id\\tName, first\\n1\\tAnn
+                    a.jsonl => {"type":"node","id":"n1","labels":["gpu"],"zone":"a"}
                     a.json => {"type": "node", "id": 1}
                     a.jsonl => {"id": 1, "nodes": [{"id": 2}]}
                     """)

@@ -134,6 +134,11 @@ public record OpenRow(
         return text.toString();
     }
 
+    /** The retired id that records that an id has named two entities, which were then separated. */
+    public static UUID collisionMark(UUID id) {
+        return new UUID(~id.getMostSignificantBits(), ~id.getLeastSignificantBits());
+    }
+
     /** Whether the id must be retired when the row changes to this one. */
     public boolean losesIdentityTo(OpenRow after) {
         return !identity.isEmpty() && !identityText().equals(after.identityText());

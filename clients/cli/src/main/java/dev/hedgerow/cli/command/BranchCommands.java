@@ -33,6 +33,7 @@ public final class BranchCommands {
     private static final int SHOWN_CHANGES = 20;
 
     private static final String DUPLICATE = "duplicate";
+    static final String COLLISION = "id-collision";
 
     private final Session session;
 
@@ -179,7 +180,7 @@ public final class BranchCommands {
     @Command(
             name = "unify",
             description =
-                    "Change ids so that a merge joins duplicates, and keeps colliding entities apart")
+                    "Give duplicates the ids of the other branch, and colliding entities new ones")
     int unify(
             @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
             @Parameters(
@@ -220,7 +221,7 @@ public final class BranchCommands {
         if (!session.json() && !refusal.conflicts().isEmpty()) {
             conflicts(refusal.conflicts()).print(session.terminal(), "  ");
             refusal.conflicts().stream()
-                    .filter(each -> !each.kind().equals(DUPLICATE))
+                    .filter(each -> !List.of(DUPLICATE, COLLISION).contains(each.kind()))
                     .findFirst()
                     .ifPresent(first ->
                             session.print(
@@ -236,6 +237,13 @@ public final class BranchCommands {
                 session.print(
                         "Make one node of each duplicate with 'hedgerow branch unify', then merge again");
             }
+            refusal.conflicts().stream()
+                    .filter(each -> each.kind().equals(COLLISION))
+                    .findFirst()
+                    .ifPresent(first ->
+                            session.print(
+                                    "%s, with --resolve '%s=theirs'"
+                                            .formatted(first.problem(), address(first))));
         }
     }
 

@@ -127,7 +127,16 @@ public final class ReviewCommands {
                 .forEach((name, reason) ->
                         session.print("The check %s could not run: %s".formatted(name, reason)));
         list("These saved queries would fail: ", effect.brokenQueries());
-        session.print(nextStep(review, effect));
+        if (conflicts.conflicts().stream()
+                .anyMatch(each ->
+                        each.decision().isEmpty()
+                                && each.conflict().kind().equals(BranchCommands.COLLISION))) {
+            session.print(
+                    "Keep the colliding entities of both branches with: hedgerow branch unify %s %s --into %s"
+                            .formatted(review.graph(), review.from(), review.into()));
+        } else {
+            session.print(nextStep(review, effect));
+        }
         return 0;
     }
 
@@ -185,12 +194,18 @@ public final class ReviewCommands {
                         + (effect.decisions().isEmpty()
                                 ? ""
                                 : " --if-decisions " + effect.decisions());
+        String advice =
+                effect.failedChecks().size() > effect.checksNotRun().size()
+                        ? "See the rows with 'hedgerow check run %s@%s'"
+                                .formatted(review.graph(), review.from())
+                        : "A review runs the checks as %1$s has them: see 'hedgerow check list %2$s@%1$s'"
+                                .formatted(review.into(), review.graph());
         return effect.objection()
                 .orElse(
                         effect.failedChecks().isEmpty()
                                 ? "Merge it with: " + merge
-                                : "See the rows with 'hedgerow check run %s@%s'. An administrator can merge anyway: %s --reason TEXT"
-                                        .formatted(review.graph(), review.from(), merge));
+                                : "%s. An administrator can merge anyway: %s --reason TEXT"
+                                        .formatted(advice, merge));
     }
 
     @Command(name = "resolve", description = "Decide about conflicts of a review")

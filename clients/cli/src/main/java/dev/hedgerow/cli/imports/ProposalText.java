@@ -14,6 +14,7 @@ import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.RowProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Prints a proposal: what becomes of each file, and which rows need a decision. */
 final class ProposalText {
@@ -185,12 +186,16 @@ final class ProposalText {
 
     /** The values fit every candidate, so none is preferred. */
     private static String possibleReference(RowProblem problem) {
-        String option =
-                "--ref %s.%s=".formatted(problem.table().split(", ", 2)[0], problem.column());
+        String column = problem.table().split(", ", 2)[0] + "." + problem.column();
+        String options =
+                problem.examples().stream()
+                        .map(type -> column + "=" + type)
+                        .map(word ->
+                                word.matches("[\\w./=-]+")
+                                        ? word
+                                        : "'" + word.replace("'", "'\\''") + "'")
+                        .collect(Collectors.joining(" or --ref ", "--ref ", ""));
         return "%s may refer to %s; it stays a property without %s"
-                .formatted(
-                        problem.column(),
-                        String.join(" or ", problem.examples()),
-                        option + String.join(" or " + option, problem.examples()));
+                .formatted(problem.column(), String.join(" or ", problem.examples()), options);
     }
 }

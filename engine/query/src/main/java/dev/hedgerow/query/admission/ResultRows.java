@@ -1,11 +1,15 @@
 package dev.hedgerow.query.admission;
 
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.RowSink;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.QueryRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps rows up to the limits of a result. */
@@ -15,6 +19,10 @@ public final class ResultRows implements RowSink {
     private final ResourceAccount account;
     private final List<List<@Nullable Object>> rows = new ArrayList<>();
     private long bytes;
+
+    /** Of the properties of nodes and relationships, which are read when the result is sent. */
+    private long referenced;
+
     private boolean truncated;
 
     /**
@@ -33,7 +41,10 @@ public final class ResultRows implements RowSink {
             return all;
         }
         long size = ValueSizes.of(values);
-        if (rows.size() == limits.maxRows() || size > limits.maxBytes() - bytes) {
+        if (limits.maxBytes() < Long.MAX_VALUE && rows.size() < limits.maxRows()) {
+            values.forEach(this::addReferenced);
+        }
+        if (rows.size() == limits.maxRows() || size > limits.maxBytes() - bytes - referenced) {
             truncated = true;
             return all;
         }
@@ -41,6 +52,21 @@ public final class ResultRows implements RowSink {
         bytes += size;
         rows.add(values);
         return true;
+    }
+
+    private void addReferenced(@Nullable Object value) {
+        if (value instanceof String || value instanceof Number || referenced > limits.maxBytes()) {
+            return;
+        }
+        switch (value) {
+            case NodeValue node -> referenced += ValueSizes.of(node.properties());
+            case RelationshipValue edge -> referenced += ValueSizes.of(edge.properties());
+            case PathValue path ->
+                    List.of(path.nodes(), path.relationships()).forEach(this::addReferenced);
+            case Map<?, ?> map -> map.values().forEach(this::addReferenced);
+            case List<?> list when !ValueSizes.isPacked(list) -> list.forEach(this::addReferenced);
+            case null, default -> {}
+        }
     }
 
     public List<List<@Nullable Object>> rows() {

@@ -76,9 +76,11 @@ public final class CsvSource implements RowSource {
 
     /**
      * The separator: a comma, unless the header has none and has a semicolon, tab or vertical bar.
-     * A comma in a number after one of these is a decimal mark.
+     * A comma in a number after one of these is a decimal mark, and one after a tab in a {@code
+     * .tsv} file is text.
      */
     private char separator(BufferedReader text) {
+        boolean prefersTab = name().matches("(?i).*\\.tsv(\\.gz)?");
         try {
             text.mark(HEADER_MAX);
             boolean quoted = false;
@@ -87,7 +89,7 @@ public final class CsvSource implements RowSource {
             for (int i = 0; i < HEADER_MAX - 1; i++) {
                 int c = text.read();
                 quoted ^= c == '"';
-                if (c == ',' && isNumber) {
+                if (c == ',' && (isNumber || (prefersTab && found == '\t'))) {
                     isNumber = false;
                     continue;
                 }

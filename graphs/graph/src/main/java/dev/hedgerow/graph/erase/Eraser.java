@@ -61,14 +61,19 @@ public final class Eraser {
     public String plan(Transaction tx, EntityKey.NodeKey key) {
         Schema main =
                 graph.rows(BranchRecord.read(tx, graph.id(), Branch.MAIN).schemaVersion()).schema();
+        if (main.isOpen() && main.node(key.type()).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "An open graph is erased by id, not by label: give 'Node' and the elementId(), which a query at an earlier commit shows for a deleted node");
+        }
         NodeRef node =
                 new NodeIdentity(graph, new TypeHistory(tx.snapshot(), graph)).parse(key, main);
         RowMapper rows = graph.rows(main.version());
         boolean isOpen = main.isOpen() && key.type().equals(OpenRow.NODE);
         // a retired id is a hash of the values that the node once had
         List<NodeRef> nodes =
-                isOpen
-                        ? List.of(node, rows.retired((UUID) rows.key(node).key().getFirst()))
+                isOpen && rows.key(node).key().getFirst() instanceof UUID own
+                        ? List.of(node, rows.retired(own), rows.retired(OpenRow.collisionMark(own)))
                         : List.of(node);
         String description = isOpen ? "a node" : "a node of " + key.type();
         return plan(

@@ -49,7 +49,7 @@ final class NodeIdentity {
     private static final int WORD_MAX = 1_024;
 
     private static final int WORDS_MAX = 200;
-    private static final List<String> NAMING = List.of("name", "title");
+    private static final String NAME = "name";
 
     private final GraphContext graph;
     private final TypeHistory schemas;
@@ -129,10 +129,9 @@ final class NodeIdentity {
     /** The names and unique strings in every version of a node, also on deleted branches. */
     private void addNames(NodeRef node, long branches, CommitTimestamp upTo, Set<String> words) {
         var numbers = new HashSet<Integer>();
-        var names = new HashSet<>(NAMING);
+        var names = new HashSet<>(List.of(NAME));
         for (EntityType type : schemas.of(node.type())) {
-            NAMING.forEach(
-                    name -> type.property(name).map(Property::number).ifPresent(numbers::add));
+            type.property(NAME).map(Property::number).ifPresent(numbers::add);
             for (Constraint.Unique unique : type.shape().uniques()) {
                 unique.labelRule()
                         .ifPresentOrElse(

@@ -15,10 +15,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Recognizes a {@link Subject} in keys, rows and texts. */
 public final class Traces {
@@ -27,6 +30,8 @@ public final class Traces {
      * it.
      */
     private static final int WORD_MIN = 4;
+
+    private static final Pattern SPACES = Pattern.compile("\\s+");
 
     private final Subject subject;
     private final Map<Integer, EntityType> affected = new TreeMap<>();
@@ -133,9 +138,26 @@ public final class Traces {
                 || propertyNames.stream().anyMatch(name -> id.endsWith("]." + name));
     }
 
-    /** Whether a text has a key of the erased node as a word. */
+    /** Whether a text has a key or name of the erased node as a word, in any case. */
     public boolean isNamedIn(String text) {
-        return keyWords.stream().anyMatch(word -> hasWord(text, word));
+        String plain = plain(text);
+        return keyWords.stream()
+                .map(Traces::plain)
+                .filter(word -> !word.isBlank())
+                .anyMatch(word -> hasWord(plain, word) || isCut(plain, word));
+    }
+
+    /** Without case, line breaks and the escapes of a literal. */
+    private static String plain(String text) {
+        return SPACES.matcher(text.toLowerCase(Locale.ROOT).replace("\\", "")).replaceAll(" ");
+    }
+
+    /** A default message is cut, perhaps within a name. */
+    private static boolean isCut(String text, String word) {
+        return text.endsWith("…")
+                && IntStream.range(WORD_MIN, word.length())
+                        .anyMatch(length ->
+                                text.regionMatches(text.length() - 1 - length, word, 0, length));
     }
 
     /**
@@ -155,6 +177,15 @@ public final class Traces {
     }
 
     private static boolean isWordCharacter(String text, int index) {
-        return index >= 0 && index < text.length() && Character.isLetterOrDigit(text.charAt(index));
+        return index >= 0
+                && index < text.length()
+                && Character.isLetterOrDigit(text.charAt(index))
+                && !isWithoutSpaces(text.charAt(index));
+    }
+
+    /** Chinese and Japanese do not separate words. */
+    private static boolean isWithoutSpaces(char letter) {
+        return Character.isIdeographic(letter)
+                || Character.UnicodeScript.of(letter) == Character.UnicodeScript.HIRAGANA;
     }
 }

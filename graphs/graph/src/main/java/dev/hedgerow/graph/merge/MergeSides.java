@@ -2,6 +2,7 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -14,6 +15,8 @@ import dev.hedgerow.schema.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -61,14 +64,16 @@ record MergeSides(
     boolean collides(RowVersions row) {
         return rows().of(row.ref()).isOpen()
                 && (isTwoEntities(row)
+                        || isReused(row)
                         || (inherited.isPresent()
                                 && row.ref() instanceof Ref.EdgeRef edge
                                 && Stream.of(
                                                 rows().endOf(edge.type(), edge.from(), true),
                                                 rows().endOf(edge.type(), edge.to(), false))
                                         .map(this::versions)
-                                        .anyMatch(
-                                                end -> end.base() != null && isTwoEntities(end))));
+                                        .anyMatch(end ->
+                                                end.base() != null
+                                                        && (isTwoEntities(end) || isReused(end)))));
     }
 
     private boolean isTwoEntities(RowVersions row) {
@@ -91,6 +96,35 @@ record MergeSides(
                                         && type.unique(rule, ref, our)
                                                 .equals(type.unique(rule, ref, their)))
                 && (row.base() == null || !inherited.orElseThrow().test(ref));
+    }
+
+    /**
+     * Whether both sides have changed a row of the base, and its id has passed to another entity on
+     * one of them: that side has separated a collision, or has the identity again after the id was
+     * retired.
+     */
+    private boolean isReused(RowVersions row) {
+        Map<Integer, Object> before = row.base();
+        if (before == null
+                || !before.equals(JoinedRow.settled(before))
+                || row.ours() == null
+                || row.theirs() == null
+                || row.ours().equals(before)
+                || !before.containsKey(OpenRow.IDENTITY)) {
+            return false;
+        }
+        UUID id = OpenRow.of(row.ours()).id();
+        Ref mark = rows().retired(OpenRow.collisionMark(id));
+        if (has(ours, mark) != has(theirs, mark)) {
+            return true;
+        }
+        BiPredicate<BranchOverlay, Map<Integer, Object>> hasRegained =
+                (side, values) ->
+                        !values.equals(before)
+                                && has(side, rows().retired(id))
+                                && !rows().hasLostIdentity(row.ref(), values);
+        return (hasRegained.test(ours, row.ours()) || hasRegained.test(theirs, row.theirs()))
+                && rows().hasLostIdentity(row.ref(), before);
     }
 
     static boolean has(BranchOverlay state, Ref ref) {

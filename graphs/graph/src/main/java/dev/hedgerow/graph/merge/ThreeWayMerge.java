@@ -127,11 +127,11 @@ final class ThreeWayMerge {
         if (Objects.equals(theirs, base) || (base != null && Objects.equals(theirs, ours))) {
             return ours;
         }
-        if (sides.collides(row)) {
-            return wholeRow(row, MergeConflict.Kind.ID_COLLISION, collision(row))
-                            instanceof Resolution.Theirs
-                    ? theirs
-                    : ours;
+        boolean collides = sides.collides(row);
+        if (collides
+                && !(wholeRow(row, MergeConflict.Kind.ID_COLLISION, collision(row))
+                        instanceof Resolution.Theirs)) {
+            return ours;
         }
         if (Objects.equals(ours, base) || Objects.equals(ours, theirs)) {
             return theirs;
@@ -148,7 +148,7 @@ final class ThreeWayMerge {
             };
         }
         return rowMapper.of(row.ref()).isOpen()
-                ? byName(row, ours, theirs)
+                ? byName(row, ours, theirs, collides)
                 : properties(row, ours, theirs);
     }
 
@@ -156,11 +156,11 @@ final class ThreeWayMerge {
         return (row.ours() == null || row.ours().equals(row.base())
                         ? "an end of it is"
                         : "its id names")
-                + " another entity on each side: both created one from the same values, and these have changed since. "
-                + (conflicts.isOfBranches()
-                        ? "'hedgerow branch unify' keeps both; choose"
-                        : "Choose")
-                + " a side only if they are one entity";
+                + " perhaps another entity on each side: it was derived from values that have changed since. "
+                + (conflicts.isOfBranches() && row.base() == null
+                        ? "'hedgerow branch unify' keeps both. "
+                        : "")
+                + "If they are one entity, as after a cherry-pick, choose theirs";
     }
 
     private Map<Integer, Object> properties(
@@ -205,9 +205,16 @@ final class ThreeWayMerge {
         return merged;
     }
 
-    /** Merges an entity of an open graph. If both sides have created it, the base is empty. */
+    /**
+     * Merges an entity of an open graph. If both sides have created it, the base is empty.
+     *
+     * @param takesTheirs whether their values win conflicts
+     */
     private Map<Integer, Object> byName(
-            RowVersions row, Map<Integer, Object> ours, Map<Integer, Object> theirs) {
+            RowVersions row,
+            Map<Integer, Object> ours,
+            Map<Integer, Object> theirs,
+            boolean takesTheirs) {
         EntityType type = rowMapper.of(row.ref()).type();
         OpenRow our = OpenRow.of(ours);
         OpenRow their = OpenRow.of(theirs);
@@ -224,29 +231,10 @@ final class ThreeWayMerge {
             properties.compute(
                     name,
                     (_, _) ->
-                            values.merged(() -> {
-                                MergePolicy policy =
-                                        OpenMerge.policy(
-                                                target.find(type.number()).orElseThrow(),
-                                                labels,
-                                                name,
-                                                values.ours(),
-                                                values.theirs());
-                                Object value =
-                                        OpenMerge.areEqual(values.ours(), values.theirs())
-                                                ? values.ours()
-                                                : settle(
-                                                        row,
-                                                        new Part(
-                                                                name,
-                                                                type.shape()
-                                                                        .property(
-                                                                                OpenRow.PROPERTIES),
-                                                                policy,
-                                                                labels),
-                                                        values);
-                                return value == null ? null : OpenValues.stored(value);
-                            }));
+                            values.merged(() ->
+                                    takesTheirs
+                                            ? values.theirs()
+                                            : settleByName(row, labels, name, values)));
         }
         Object base = row.base() == null ? null : row.base().get(OpenRow.LABELS);
         List<String> merged =
@@ -264,6 +252,18 @@ final class ThreeWayMerge {
                         : OpenMerge.labels(OpenRow.names(base), our.labels(), their.labels());
         return new OpenRow(our.id(), merged, our.identity(), new OpenValues.ByName(properties))
                 .values(type instanceof NodeType);
+    }
+
+    private @Nullable Object settleByName(
+            RowVersions row, List<String> labels, String name, Versions values) {
+        EntityType type = target.find(row.ref().type()).orElseThrow();
+        MergePolicy policy = OpenMerge.policy(type, labels, name, values.ours(), values.theirs());
+        var part = new Part(name, type.shape().property(OpenRow.PROPERTIES), policy, labels);
+        Object value =
+                OpenMerge.areEqual(values.ours(), values.theirs())
+                        ? values.ours()
+                        : settle(row, part, values);
+        return value == null ? null : OpenValues.stored(value);
     }
 
     /** The three versions of a property's value. */
@@ -389,8 +389,11 @@ final class ThreeWayMerge {
             RowVersions row, MergeConflict.Kind kind, String problem) {
         EntityKey key = rowMapper.key(row.ref());
         String id = key.toString();
+        // a policy for all conflicts must not fuse two entities
         Resolution.Choice choice =
-                conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
+                kind == MergeConflict.Kind.ID_COLLISION && !conflicts.isResolved(id)
+                        ? null
+                        : conflicts.choice(id, () -> conflicts.digest(row, RowVersions.WHOLE_ROW));
         return switch (choice) {
             case null -> {
                 conflicts.add(id, () -> conflict(row, key, kind, problem));

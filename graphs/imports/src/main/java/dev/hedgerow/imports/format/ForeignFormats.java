@@ -23,6 +23,9 @@ public final class ForeignFormats {
     private static final Pattern TABLE_NAME = Pattern.compile(".*\\.(csv|tsv|tab|psv)");
     private static final Pattern SEVERAL_COLUMNS = Pattern.compile("[^\\n]*[,;|\\t]|\\z");
 
+    private static final Pattern SENTENCE =
+            Pattern.compile("[^\\n\\t;|]* [^\\n\\t;|]*[.!,:]\\r?\\n");
+
     /**
      * @param extensions of names that have the format whatever their content is
      * @param head matches the first bytes, read as ISO 8859-1
@@ -89,7 +92,7 @@ public final class ForeignFormats {
                             "the CSV of apoc.export.csv: export it with bulkImport: true, or import the address of the database"),
                     new Signature(
                             "",
-                            "\\{\"type\": ?\"(?:node\", ?\"id\":[^,]*+, ?\"labels\"|relationship\",[^\\n]*\"start\": ?\\{)",
+                            "\\{\"type\": ?\"(?:node\", ?\"id\":[^,]*+, ?\"labels\": ?\\[[^]]*+](?:}|, ?\"properties\")|relationship\",[^\\n]*\"start\": ?\\{)",
                             "the JSON of apoc.export.json: use apoc.export.graphml, or import the address of the database"),
                     new Signature(
                             "",
@@ -119,6 +122,11 @@ public final class ForeignFormats {
                             "ttl",
                             COMMENTS + "(?i:@?prefix\\s++\\S*+|@?base)\\s++<",
                             "RDF as Turtle" + TABLES),
+                    new Signature("gdf", "nodedef>", "Gephi's GDF" + CONVERT),
+                    new Signature(
+                            "cyjs",
+                            "\\{\\s*+\"elements\":\\s*+\\{\\s*+\"(?:nodes|edges)\"",
+                            "the JSON of Cytoscape" + CONVERT),
                     new Signature("", "%%MatrixMarket", "a Matrix Market file" + CONVERT),
                     new Signature(
                             "",
@@ -141,8 +149,11 @@ public final class ForeignFormats {
             throw unsupported(
                     path, "a part of Kuzu's EXPORT DATABASE" + TABLES + ", in another directory");
         }
+        boolean isTable = TABLE_NAME.matcher(name).matches();
         for (Signature each : SIGNATURES) {
-            if (each.head().matcher(head).lookingAt()) {
+            // a header such as "Match (ID)" resembles a format that has names of its own
+            if ((!isTable || each.extensions().contains(""))
+                    && each.head().matcher(head).lookingAt()) {
                 throw unsupported(path, each.description());
             }
         }
@@ -162,10 +173,10 @@ public final class ForeignFormats {
         if (head.matches("(?s)(\\[\\s*+)?\\{\\s*+\".*")) {
             throw unsupported(path, "JSON: give it a name that ends with .json or .jsonl");
         }
-        if (!SEVERAL_COLUMNS.matcher(head).lookingAt()) {
+        if (!SEVERAL_COLUMNS.matcher(head).lookingAt() || SENTENCE.matcher(head).lookingAt()) {
             throw unsupported(
                     path,
-                    "of an unknown format: if it is a table with one column, give it a name that ends with .csv");
+                    "of an unknown format: if it is a table, give it a name that ends with .csv");
         }
     }
 

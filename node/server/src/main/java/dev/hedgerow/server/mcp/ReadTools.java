@@ -250,13 +250,16 @@ final class ReadTools {
                     "next_step",
                     "Call merge with a resolution for each conflict, or with `take`. `ours` is the branch `into`."
                             + (list(preview, "conflicts").stream()
-                                            .anyMatch(each ->
-                                                    "duplicate"
-                                                            .equals(((Map<?, ?>) each).get("kind")))
+                                            .anyMatch(ReadTools::needsUnifying)
                                     ? " Call unify_duplicates first."
                                     : ""));
         }
         return new Content(content);
+    }
+
+    static boolean needsUnifying(Object conflict) {
+        return List.of("duplicate", "id-collision")
+                .contains(String.valueOf(((Map<?, ?>) conflict).get("kind")));
     }
 
     /** Adds the changes that fit. */

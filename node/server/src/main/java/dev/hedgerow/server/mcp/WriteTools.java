@@ -173,9 +173,9 @@ final class WriteTools {
         } catch (HedgerowException e) {
             return switch (e.failure()) {
                 case MERGE_CONFLICT -> {
-                    // the user cannot be asked for a side of a duplicate
+                    // the user cannot be asked for a side of a duplicate or a collision
                     if (ReadTools.list(call.requests().problem(e), CONFLICTS).stream()
-                            .anyMatch(each -> "duplicate".equals(((Map<?, ?>) each).get("kind")))) {
+                            .anyMatch(ReadTools::needsUnifying)) {
                         throw e;
                     }
                     yield new Conflicts(conflicts(call, e), e);

@@ -242,9 +242,13 @@ final class MergeRoutes {
                                         : "",
                                 listed < conflicts.total() ? ", or a policy for all" : "",
                                 conflicts.conflicts().stream()
-                                                .anyMatch(each ->
-                                                        each.kind() == MergeConflict.Kind.DUPLICATE)
-                                        ? "; that of a duplicate is to unify its nodes"
+                                                .map(MergeConflict::kind)
+                                                .anyMatch(kind ->
+                                                        kind == MergeConflict.Kind.DUPLICATE
+                                                                || kind
+                                                                        == MergeConflict.Kind
+                                                                                .ID_COLLISION)
+                                        ? "; that of a duplicate or an id collision is to unify the branch"
                                         : ""),
                 Map.of(
                         "conflicts",

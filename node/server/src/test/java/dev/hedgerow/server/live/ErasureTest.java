@@ -151,6 +151,35 @@ final class ErasureTest {
     }
 
     @Test
+    void nameIsErasedFromMessagesHoweverItIsWritten() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            create(
+                    server,
+                    "node P { id: I64 @key  name: String }",
+                    "CREATE (:P {id: 1, name: \"Seán O'Brien\"})");
+            var messages =
+                    List.of(
+                            "{name: 'Seán O\\'Brien'}",
+                            "SEÁN\nO'BRIEN",
+                            "删除Seán O'Brien的",
+                            "SET n = 'Seán O\\'B…",
+                            "Seán Other");
+            for (int i = 0; i < messages.size(); i++) {
+                ok(
+                        server.post(
+                                GRAPH + "/tags",
+                                Map.of("name", "t" + i, "message", messages.get(i))));
+            }
+
+            var _ = erased(server, "P", "1");
+
+            assertThat(server.get(GRAPH + "/tags").json().findValuesAsString("message"))
+                    .filteredOn(text -> !text.isEmpty() && !text.equals("[erased]"))
+                    .containsExactly("Seán Other");
+        }
+    }
+
+    @Test
     void purgedGraphIsInNoFileAlsoIfItWasDeletedBefore() throws IOException {
         try (var server = new LiveServer(folder)) {
             fill(server);

@@ -97,6 +97,9 @@ final class OpenGraphTest {
             }
             assertThat(server.post(GRAPH + "/merge", Map.of("from", "dev")).body())
                     .contains("id-collision", "branch unify");
+            ok(server.post(GRAPH + "/branches", Map.of("name", "older", "from", "dev")));
+            rows(server, "older", "MATCH (o:Order) SET o.paid = true");
+            rows(server, "main", "MATCH (o:Order) SET o.gift = true");
 
             ok(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")));
             ok(server.post(GRAPH + "/merge", Map.of("from", "dev")));
@@ -115,6 +118,9 @@ final class OpenGraphTest {
                                             "main",
                                             "MATCH ()-[r:OWES]->() RETURN r.to ORDER BY r.to")))
                     .isEqualTo("[[dev],[main]]");
+            assertThat(server.post(GRAPH + "/merge", Map.of("from", "older")).body())
+                    .as("a fork from before the new ids")
+                    .contains("id-collision");
         }
     }
 
@@ -130,6 +136,16 @@ final class OpenGraphTest {
 
             assertThat(text(rows(server, "main", "MATCH (p:P) RETURN p.ours, p.theirs")))
                     .isEqualTo("[[1,1]]");
+        }
+    }
+
+    @Test
+    void propertiesOfNodesCountAgainstTheSizeOfAResult() throws IOException {
+        try (var server = started("CREATE (:M {e: [j IN range(1, 1536) | j / 7.0]})")) {
+            var query = Map.of("cypher", "MATCH (m:M) RETURN [i IN range(1, 3000) | m]");
+
+            assertThat(ok(server.post(GRAPH + "/query", query)).path("truncated").asBoolean())
+                    .isTrue();
         }
     }
 

@@ -42,6 +42,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Operation that erases a node, dropped types and properties, or a whole graph: from the rows of
@@ -214,7 +215,7 @@ public final class Erase implements OperationType<Erase.Request> {
                         () ->
                                 eraseOperations(
                                         entry,
-                                        isWhole ? _ -> true : erasure.mentions().texts(),
+                                        isWhole ? _ -> true : hasSchema(erasure.mentions().texts()),
                                         settle(steps))));
         if (!isWhole) {
             CommitTimestamp upTo = settle(steps);
@@ -260,9 +261,18 @@ public final class Erase implements OperationType<Erase.Request> {
         return reviews.erase(mentions);
     }
 
-    /** Requests and results have free text, such as the expression of a conversion. */
+    /** The text of a schema has literals, such as those of a conversion. */
+    private static Predicate<Operation> hasSchema(Predicate<String> isErased) {
+        return each ->
+                isErased.test(
+                        JsonMapper.shared()
+                                .readTree(each.work().request())
+                                .path("schema")
+                                .asString(""));
+    }
+
     private long eraseOperations(
-            CatalogEntry graph, Predicate<String> isErased, CommitTimestamp upTo) {
+            CatalogEntry graph, Predicate<Operation> isErased, CommitTimestamp upTo) {
         return operations.erase(
                 each ->
                         quotesRows(each, graph.tenant(), graph.id())
@@ -270,8 +280,7 @@ public final class Erase implements OperationType<Erase.Request> {
                                         && each.targets()
                                                 .contains(
                                                         Target.shared("graph", graph.id().value()))
-                                        && isErased.test(
-                                                each.work().request() + each.output().orElse(""))),
+                                        && isErased.test(each)),
                 upTo);
     }
 

@@ -152,7 +152,10 @@ public final class Unification {
     private void move(List<MergeConflict> conflicts, GraphView target) {
         var colliding = new ArrayList<Edge>();
         for (MergeConflict each : conflicts) {
-            if (each.kind() == MergeConflict.Kind.ID_COLLISION) {
+            // an entity of the merge base cannot move: that would be its deletion
+            if (each.kind() == MergeConflict.Kind.ID_COLLISION && each.base().value() == null) {
+                UUID mark = OpenRow.collisionMark(each.row().orElseThrow().id());
+                rows.add(node(RowOperation.UPSERT, OpenRow.RETIRED, Map.of("id", mark)));
                 if (each.theirs().value() instanceof Edge edge) {
                     colliding.add(edge);
                 } else if (each.theirs().value() instanceof Node node
