@@ -130,7 +130,8 @@ public final class ReviewCommands {
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
-                                && each.conflict().kind().equals(BranchCommands.COLLISION))) {
+                                && each.conflict().kind().equals(BranchCommands.COLLISION)
+                                && each.conflict().base().commit().isEmpty())) {
             session.print(
                     "Keep the colliding entities of both branches with: hedgerow branch unify %s %s --into %s"
                             .formatted(review.graph(), review.from(), review.into()));

@@ -248,7 +248,7 @@ final class MergeRoutes {
                                                                 || kind
                                                                         == MergeConflict.Kind
                                                                                 .ID_COLLISION)
-                                        ? "; that of a duplicate or an id collision is to unify the branch"
+                                        ? "; no policy resolves a duplicate or an id collision: see its problem"
                                         : ""),
                 Map.of(
                         "conflicts",
