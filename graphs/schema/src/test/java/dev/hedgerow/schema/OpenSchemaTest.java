@@ -42,7 +42,7 @@ final class OpenSchemaTest {
         assertThatThrownBy(() -> Schemas.open(List.of(first, twice), schema))
                 .hasMessageContaining("different properties");
         assertThatThrownBy(() -> Schemas.open(List.of(first, first), schema))
-                .hasMessageContaining("there is already");
+                .hasMessageContaining("has the name of");
     }
 
     @ParameterizedTest
