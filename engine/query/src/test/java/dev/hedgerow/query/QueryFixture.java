@@ -104,7 +104,13 @@ final class QueryFixture implements AutoCloseable {
     }
 
     Release promote(String branch, Optional<CommitTimestamp> commit) {
-        return promote(branch, commit, lock("test"));
+        return promote(branch, commit, takenOver());
+    }
+
+    /** The lock, from whoever has it. */
+    LockClaim takenOver() {
+        queries.locks().breakLock(graph.id());
+        return lock("test");
     }
 
     Release promote(String branch, Optional<CommitTimestamp> commit, LockClaim claim) {

@@ -66,15 +66,15 @@ class ReleasesTest {
         fixture.promote(MAIN, Optional.empty());
         assertThat(fixture.seen()).isEqualTo("[[1], [2]]");
 
-        fixture.rollback(fixture.lock("test"));
+        fixture.rollback(fixture.takenOver());
 
         assertThat(fixture.seen()).isEqualTo("[[1]]");
-        fixture.rollback(fixture.lock("test"));
+        fixture.rollback(fixture.takenOver());
         assertThat(fixture.seen()).isEqualTo("[[1], [2]]");
         fixture.mark(MAIN, 3);
-        fixture.follow(fixture.lock("test"));
+        fixture.follow(fixture.takenOver());
         assertThat(fixture.seen()).isEqualTo("[[1], [2], [3]]");
-        refused(Failure.WRONG_STATE, () -> fixture.rollback(fixture.lock("test")));
+        refused(Failure.WRONG_STATE, () -> fixture.rollback(fixture.takenOver()));
     }
 
     @Test

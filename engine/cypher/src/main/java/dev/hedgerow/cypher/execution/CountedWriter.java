@@ -139,7 +139,7 @@ public final class CountedWriter implements GraphWriter {
     /** Counts the present state of an entity instead of the one before. */
     private void count(Map<Long, Long> entities, long number, Map<String, Object> properties) {
         change();
-        long bytes = ENTITY;
+        long bytes = ENTITY + 2 * ValueSizes.of(Map.of());
         for (Object value : properties.values()) {
             // once in the private version, and once in the commit
             bytes += 2 * (ValueSizes.ENTRY + ValueSizes.of(value));

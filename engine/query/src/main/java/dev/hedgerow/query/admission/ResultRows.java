@@ -41,7 +41,8 @@ public final class ResultRows implements RowSink {
             return all;
         }
         long size = ValueSizes.of(values);
-        if (limits.maxBytes() < Long.MAX_VALUE && rows.size() < limits.maxRows()) {
+        // the entities of a query that writes can still change, or are deleted
+        if (!all && limits.maxBytes() < Long.MAX_VALUE && rows.size() < limits.maxRows()) {
             values.forEach(this::addReferenced);
         }
         if (rows.size() == limits.maxRows() || size > limits.maxBytes() - bytes - referenced) {
