@@ -101,7 +101,7 @@ groups:
         expr: hedgerow_cells_silent > 0
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: "A cell sends no heartbeat. See `hedgerow cell list`; start or replace its instance."}
+        annotations: {summary: "A cell sends no heartbeat. See `hedgerow fleet cell list`; start or replace its instance."}
       - alert: HedgerowFleetDiffers
         expr: hedgerow_fleet_findings > 0
         for: 10m

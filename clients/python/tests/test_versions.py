@@ -27,7 +27,7 @@ def test_revert_reports_conflicts_with_later_commits(shop: hedgerow.Graph) -> No
     assert shop.query(VISITS).scalar() == 1
 
 
-def test_cherry_pick_and_restore_to_a_tag(shop: hedgerow.Graph) -> None:
+def test_cherry_pick_and_revert_to_a_tag(shop: hedgerow.Graph) -> None:
     visit(shop, 1)
     shop.create_tag("one")
     shop.create_branch("dev")
@@ -36,8 +36,8 @@ def test_cherry_pick_and_restore_to_a_tag(shop: hedgerow.Graph) -> None:
     assert shop.preview_cherry_pick(picked).counts["Customer"].updated == 1
     shop.cherry_pick(picked)
     assert (shop.query(VISITS).scalar(), shop.query(VISITS, at="one").scalar()) == (2, 1)
-    assert shop.restore("one", preview=True).preview
-    shop.restore("one")
+    assert shop.revert_to("one", preview=True).preview
+    shop.revert_to("one")
     assert shop.query(VISITS).scalar() == 1
     shop.delete_tag("one")
     assert shop.tags() == []

@@ -374,7 +374,7 @@ class Graph:
         """Deletes a tag. This needs the right to administer."""
         self._transport.json(Call("DELETE", self._path("tags", name), key=key or new_key()))
 
-    def restore(
+    def revert_to(
         self,
         to: View,
         *,
@@ -388,8 +388,8 @@ class Graph:
         """Gives the branch ``at`` the rows that it had at a commit, tag or time, as one commit."""
         body = {"at": view(to), "on": at, "ifHead": if_head, "message": message}
         if preview:
-            return build(Commit, self._post("restore", _given(body | {"preview": True}), key))
-        return self._written("restore", body, progress, key)
+            return build(Commit, self._post("revert-to", _given(body | {"preview": True}), key))
+        return self._written("revert-to", body, progress, key)
 
     def revert(
         self,

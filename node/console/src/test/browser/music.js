@@ -146,7 +146,7 @@ await step("commits are tagged, reverted and picked from the commit graph", asyn
     await page.getByLabel("Name", { exact: true }).fill("winter");
     await page.getByRole("button", { name: "Create" }).click();
     await page.locator(".commit-row .chip", { hasText: "winter" }).waitFor();
-    await row("Sale").getByRole("button", { name: "Revert" }).click();
+    await row("Sale").getByRole("button", { name: "Revert", exact: true }).click();
     await page.getByRole("button", { name: "Commit to main" }).click();
     await page.getByText("Revert: Sale").waitFor();
     await page.getByRole("button", { name: "Recent branches" }).click();

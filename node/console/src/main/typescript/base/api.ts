@@ -1619,19 +1619,6 @@ export interface Resolution {
     value?: Json;
 }
 
-/** A request to restore a branch. */
-export interface Restore {
-    /** A commit or tag in the history of the branch, or a time */
-    at: string;
-    /** The branch to restore. Default: `main`. */
-    on?: string;
-    /** The restore is refused if the branch has another head */
-    ifHead?: string;
-    message?: string;
-    /** Whether to write nothing and list the first 1,000 changes */
-    preview?: boolean;
-}
-
 /** A request to create a graph from a backup. */
 export interface RestoreBackup {
     /** The name at the time of the backup */
@@ -1652,6 +1639,19 @@ export interface RetainGraph {
 export interface ReturnReview {
     /** What the author should change */
     message: string;
+}
+
+/** A request to revert a branch to an earlier state. */
+export interface RevertTo {
+    /** A commit or tag in the history of the branch, or a time */
+    at: string;
+    /** The branch to revert. Default: `main`. */
+    on?: string;
+    /** The revert is refused if the branch has another head */
+    ifHead?: string;
+    message?: string;
+    /** Whether to write nothing and list the first 1,000 changes */
+    preview?: boolean;
 }
 
 /** A request to merge a branch, which waits for a caller who may. */
@@ -2374,6 +2374,6 @@ export interface WriteResult {
     diff?: Change[];
     /** For a load, the number of rows read, also rows without a change */
     read?: number;
-    /** For the preview of a restore, what changes in the schema */
+    /** For the preview of a revert, what changes in the schema */
     schema?: string[];
 }

@@ -324,7 +324,7 @@ export function EndCard({ graph, review }: { graph: string; review: Review }) {
                     <Button
                         disabled={action.busy}
                         onClick={() => void undo()}
-                        title="Opens a review that restores the state before"
+                        title="Opens a review that reverts to the state before"
                     >
                         <Undo2 /> Undo
                     </Button>

@@ -13,7 +13,7 @@ import { bytes } from "../operate/data";
 import { Difference } from "./difference";
 import { LanePicture, type Lanes, lanes, lanesWidth } from "./lanes";
 import { PickButton } from "./pick";
-import { RestoreButton } from "./restore";
+import { RevertToButton } from "./revert-to";
 import { TagButton, TagChip } from "./tags";
 
 /** Beside the chosen branch, the graph has so many that changed last, with so many commits each. */
@@ -69,7 +69,7 @@ function CommitDetails({ graph, branch, commit, logged, isNewest }: ItemOptions)
                         kind={logged === branch ? "revert" : "cherry-pick"}
                     />
                 )}
-                {!isNewest && logged === branch && <RestoreButton graph={graph} branch={branch} commit={commit} />}
+                {!isNewest && logged === branch && <RevertToButton graph={graph} branch={branch} commit={commit} />}
                 <CopyButton text={() => at}>{short(at)}</CopyButton>
             </div>
             <Loaded of={before} lines={3}>

@@ -96,7 +96,7 @@ function Pick({ graph, branch, commit, kind, close }: PickOptions & { close: () 
         }
     };
     return (
-        <Dialog label={VERBS[kind]} className="form-dialog restore-dialog" onClose={close}>
+        <Dialog label={VERBS[kind]} className="form-dialog revert-dialog" onClose={close}>
             <form
                 onSubmit={(event) => {
                     event.preventDefault();

@@ -21,11 +21,11 @@ import dev.hedgerow.cli.command.BranchCommands;
 import dev.hedgerow.cli.command.CheckCommands;
 import dev.hedgerow.cli.command.CompletionCommands;
 import dev.hedgerow.cli.command.DoctorCommands;
-import dev.hedgerow.cli.command.FreshnessCommands;
 import dev.hedgerow.cli.command.GraphCommands;
 import dev.hedgerow.cli.command.HelpCommands;
 import dev.hedgerow.cli.command.HistoryCommands;
 import dev.hedgerow.cli.command.KeyCommands;
+import dev.hedgerow.cli.command.MergeCommands;
 import dev.hedgerow.cli.command.NodeCommands;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.command.QueryCommands;
@@ -41,7 +41,6 @@ import dev.hedgerow.cli.demo.DemoCommand;
 import dev.hedgerow.cli.export.ExportCommand;
 import dev.hedgerow.cli.imports.ImportCommand;
 import dev.hedgerow.cli.imports.SourceCommands;
-import dev.hedgerow.cli.query.GqCommands;
 import dev.hedgerow.cli.query.SearchCommand;
 import dev.hedgerow.cli.query.StoredCommands;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -85,7 +84,8 @@ final class CommandTree {
         CommandLine root = new CommandLine(options);
         var binder = new SubcommandBinder(session.current());
         for (String name : names) {
-            binder.add(root, name, holder(name, options, session, root));
+            CommandLine command = binder.add(root, name, holder(name, options, session, root));
+            groupsBelow(name, session).forEach(group -> binder.addGroup(command, group));
         }
         root.registerConverter(GraphAddress.class, GraphAddress::parse);
         root.setCaseInsensitiveEnumValuesAllowed(true);
@@ -102,29 +102,23 @@ final class CommandTree {
             case "analyze" -> new AnalyzeCommand(session);
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
-            case "cell" -> new CellCommands(session);
             case "check" -> new CheckCommands(session);
             case "cluster" -> new ClusterCommands(session);
             case "completion" -> new CompletionCommands(session, root);
             case "config", "up" -> new LauncherCommands();
             case "demo" -> new DemoCommand(session.terminal(), session.environment(), options);
             case "export" -> new ExportCommand(session);
-            case "diff", "load", "log", "mutate", "node", "update" -> new RowCommands(session);
+            case "diff", "load", "log", "mutate", "show", "update" -> new RowCommands(session);
             case "doctor" -> new DoctorCommands(session);
             case "find", "queries", "query", "shell" -> new QueryCommands(session);
             case "fleet" -> new FleetCommands(session);
-            case "freshness", "warm" -> new FreshnessCommands(session);
-            case "gq" -> new GqCommands(session);
             case "graph" -> new GraphCommands(session);
             case "help" -> new HelpCommands(session, root);
             case "erase", "cherry-pick", "history", "revert" -> new HistoryCommands(session);
             case "import" -> new ImportCommand(session);
-            case "instance" -> new InstanceCommands(session);
-            case "key" -> new KeyCommands(session);
-            case "lock" -> new LockCommands(session);
             case "mcp" -> new McpCommand(session);
+            case "merge" -> new MergeCommands(session);
             case "operation" -> new OperationCommands(session);
-            case "placement" -> new PlacementCommands(session);
             case "release" -> new ReleaseCommands(session);
             case "review" -> new ReviewCommands(session);
             case "schedule" -> new ScheduleCommands(session);
@@ -136,12 +130,26 @@ final class CommandTree {
             case "table" -> new TableCommands(session);
             case "tag" -> new TagCommands(session);
             case "tenant" -> new TenantCommands(session);
-            case "tier" -> new TierCommands(session);
             case "token" -> new TokenCommands(session);
             case "use" -> new UseCommands(session);
-            case "volume" -> new VolumeCommands(session);
             case "webhook" -> new WebhookCommands(session);
             default -> throw new IllegalArgumentException("no class implements " + name);
+        };
+    }
+
+    /** The groups of commands that a top-level command has beside its own subcommands. */
+    private static List<Object> groupsBelow(String name, Session session) {
+        return switch (name) {
+            case "fleet" ->
+                    List.of(
+                            new CellCommands(session),
+                            new InstanceCommands(session),
+                            new PlacementCommands(session),
+                            new TierCommands(session),
+                            new VolumeCommands(session));
+            case "release" -> List.of(new LockCommands(session));
+            case "table" -> List.of(new KeyCommands(session));
+            default -> List.of();
         };
     }
 }

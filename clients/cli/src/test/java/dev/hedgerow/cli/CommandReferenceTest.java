@@ -56,9 +56,6 @@ final class CommandReferenceTest {
             for (String name : section.commands()) {
                 CommandLine command = Objects.requireNonNull(root.getSubcommands().get(name));
                 page.append("\n### ").append(name).append("\n\n").append(usage(command));
-                command.getSubcommands()
-                        .values()
-                        .forEach(verb -> page.append('\n').append(usage(verb)));
             }
         }
         page.append(
@@ -66,8 +63,15 @@ final class CommandReferenceTest {
         GeneratedFile.assertCurrent("docs/commands.md", page.toString());
     }
 
+    /** The help of a command and of all below it. */
     private static String usage(CommandLine command) {
-        return block(command.getUsageMessage(Ansi.OFF).replaceFirst("\nGlobal options.*", ""));
+        var text =
+                new StringBuilder(
+                        block(
+                                command.getUsageMessage(Ansi.OFF)
+                                        .replaceFirst("\nGlobal options.*", "")));
+        command.getSubcommands().values().forEach(below -> text.append('\n').append(usage(below)));
+        return text.toString();
     }
 
     private static String block(String text) {

@@ -133,6 +133,7 @@ class CommandsTest {
 
         int code =
                 run(
+                        "table",
                         "key",
                         "create",
                         "ada",
@@ -449,7 +450,7 @@ class CommandsTest {
                             {"name": "c", "freshness": {"state": "behind", "lagMs": 7000}}]}\
                 """);
 
-        assertThat(run("freshness")).isZero();
+        assertThat(run("release", "list")).isZero();
         assertThat(out().lines().skip(1).map(line -> line.substring(0, 1)))
                 .containsExactly("c", "b", "a");
     }
@@ -482,7 +483,7 @@ class CommandsTest {
                                 "theirs": {"value": "q"}}]}\
                 """);
 
-        assertThat(run("branch", "merge", "g", "dev")).isEqualTo(4);
+        assertThat(run("merge", "g", "dev")).isEqualTo(4);
         assertThat(out()).contains("--resolve 'A[2].u=theirs'", "--take theirs");
     }
 
@@ -495,7 +496,7 @@ class CommandsTest {
                  "violations": [], "truncated": false}\
                 """);
 
-        assertThat(run("branch", "merge", "g", "dev", "--preview")).isZero();
+        assertThat(run("merge", "g", "dev", "--preview")).isZero();
         assertThat(out())
                 .contains("Merging dev (co_2) into main (co_1): no rows changed, no conflicts")
                 .contains("schema: add A.b: I32?");

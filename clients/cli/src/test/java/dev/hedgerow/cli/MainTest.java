@@ -15,7 +15,7 @@ class MainTest {
     private static final Set<String> VERBS =
             Set.of(
                     "Add", "Back", "Bring", "Cancel", "Check", "Choose", "Close", "Count", "Create",
-                    "Delete", "Erase", "Even", "Explain", "Export", "Find", "Follow", "Free",
+                    "Delete", "Erase", "Manage", "Explain", "Export", "Find", "Follow", "Free",
                     "Give", "Insert", "Keep", "Let", "Limit", "List", "Load", "Merge", "Migrate",
                     "Move", "Open", "Pin", "Print", "Read", "Rename", "Return", "Revoke", "Run",
                     "Serve", "Set", "Show", "Start", "Undo", "Wake", "Write");
@@ -44,13 +44,13 @@ class MainTest {
         assertThat(run()).isZero();
         assertThat(out())
                 .contains("Getting started:", "demo ", "up ", "hedgerow import", "--output")
-                .contains("load", "warm", "placement");
+                .contains("load", "query", "merge");
         assertThat(err()).isEmpty();
     }
 
     @Test
     void everyVerbExplainsItself() {
-        for (String verb : List.of("graph create", "load", "query", "branch merge", "demo")) {
+        for (String verb : List.of("graph create", "load", "query", "merge", "demo")) {
             String[] arguments = (verb + " --help").split(" ");
             assertThat(run(arguments)).as(verb).isZero();
         }
@@ -59,22 +59,60 @@ class MainTest {
 
     @Test
     void helpOfACommandHasOnlyItsOwnOptions() {
-        assertThat(run("branch", "merge", "--help")).isZero();
+        assertThat(run("merge", "--help")).isZero();
 
         assertThat(out())
-                .startsWith("Usage: hedgerow branch merge GRAPH FROM [OPTIONS]")
+                .startsWith("Usage: hedgerow merge GRAPH FROM [OPTIONS]")
                 .contains("--preview")
                 .doesNotContain("--token", "--verbose", "--version");
     }
 
     @Test
-    void helpListsTheCommandsThatTheLauncherRuns() {
+    void helpListsOnlyEverydayCommands() {
         assertThat(run("help")).isZero();
+        assertThat(out())
+                .contains("  query ", "  merge ", "help --all")
+                .doesNotContain("  fleet ", "Servers:");
+    }
+
+    @Test
+    void formsOfACommandRejectEachOthersArguments() {
+        Map.of(
+                        "revert g",
+                        "Give either",
+                        "revert g co_1 --to v1",
+                        "Give either",
+                        "revert g --to v1 --take ours",
+                        "leave out --take",
+                        "backup create",
+                        "exactly one",
+                        "backup create --graph g --cell",
+                        "exactly one",
+                        "backup restore --graph g --revoke-tokens",
+                        "no tokens",
+                        "query g RETURN 1",
+                        "in quotes",
+                        "query g RETURN(1) --wait",
+                        "--wait is for",
+                        "stored add g name",
+                        "Give the Cypher",
+                        "help query --all",
+                        "leave out")
+                .forEach((command, message) -> {
+                    node.forget();
+                    assertThat(run(command.split(" "))).as(command).isEqualTo(2);
+                    assertThat(err()).contains(message);
+                });
+    }
+
+    @Test
+    void helpListsTheCommandsThatTheLauncherRuns() {
+        assertThat(run("help", "--all")).isZero();
         assertThat(out()).contains("  cluster ", "  backup ").doesNotContain("  restore ");
         assertThat(run("cluster", "--help")).isZero();
         assertThat(out()).contains("  init ");
         assertThat(run("backup", "--help")).isZero();
-        assertThat(out()).contains("  create ", "  check ", "  restore ", "hedgerow graph restore");
+        assertThat(out()).contains("  create ", "  check ", "  restore ", "hedgerow revert --to");
     }
 
     /** The lines {@code NAME DESCRIPTION} of an overview. */
@@ -95,12 +133,12 @@ class MainTest {
                         "branch",
                         "release",
                         "table",
-                        "key",
+                        "table key",
                         "token",
                         "operation");
         var all = new ArrayList<String>();
         for (String[] arguments :
-                Stream.concat(Stream.of("help"), nouns.stream().map("help "::concat))
+                Stream.concat(Stream.of("help --all"), nouns.stream().map("help "::concat))
                         .map(words -> words.split(" "))
                         .toList()) {
             node.forget();
@@ -200,7 +238,7 @@ class MainTest {
     @Test
     void helpExplainsACommandAtAnyDepth() {
         assertThat(run("help")).isZero();
-        assertThat(out()).contains("Getting started:", "warm");
+        assertThat(out()).contains("Getting started:", "merge");
         node.forget();
         assertThat(run("help", "query")).isZero();
         assertThat(out()).contains("hedgerow query", "--min-commit");

@@ -240,12 +240,12 @@ public final class GraphClient {
     }
 
     /**
-     * Restores the nodes and edges that a branch had earlier, as one commit. A preview writes
+     * Reverts a branch to the nodes and edges that it had earlier, as one commit. A preview writes
      * nothing and lists the first changes.
      */
-    public WriteResult restore(History.Restore restore, Consumer<Operation.Progress> progress) {
-        var request = transport.withKey(transport.request(path("/restore")), null);
-        return LongRunningCall.await(transport, Transport.posting(request, restore), progress);
+    public WriteResult revertTo(History.RevertTo revert, Consumer<Operation.Progress> progress) {
+        var request = transport.withKey(transport.request(path("/revert-to")), null);
+        return LongRunningCall.await(transport, Transport.posting(request, revert), progress);
     }
 
     /** The ways to apply one commit to a branch. */

@@ -95,7 +95,7 @@ public final class Balancer {
                                 .collect(Collectors.joining());
                 throw HedgerowException.of(
                         Failure.NO_CAPACITY,
-                        "The cell '%s' cannot be drained: other cells of the tier '%s' can take %,d of its %,d graphs.%s Add one with 'hedgerow cell create'"
+                        "The cell '%s' cannot be drained: other cells of the tier '%s' can take %,d of its %,d graphs.%s Add one with 'hedgerow fleet cell create'"
                                 .formatted(from.name(), from.tier(), placed, graphs, refusals));
             }
             give(from, receivers, plan);

@@ -164,7 +164,7 @@ public final class CellLink {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.UNAVAILABLE,
-                                "This node knows no address of cell %d; see 'hedgerow cell list'"
+                                "This node knows no address of cell %d; see 'hedgerow fleet cell list'"
                                         .formatted(cell),
                                 Map.of(UNREACHABLE, cell)));
     }
@@ -231,7 +231,7 @@ public final class CellLink {
         return answer.orElseThrow(() ->
                 HedgerowException.of(
                         Failure.UNAVAILABLE,
-                        "The cell %s does not answer (%s). Try again, or see 'hedgerow cell list'"
+                        "The cell %s does not answer (%s). Try again, or see 'hedgerow fleet cell list'"
                                 .formatted(peer.name(), String.join("; ", failures.values())),
                         Map.of(UNREACHABLE, cell)));
     }

@@ -119,7 +119,7 @@ public final class CellRegistry {
     private static HedgerowException missing(Object cell) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
-                "There is no cell '%s'; 'hedgerow cell list' lists them".formatted(cell));
+                "There is no cell '%s'; 'hedgerow fleet cell list' lists them".formatted(cell));
     }
 
     /**

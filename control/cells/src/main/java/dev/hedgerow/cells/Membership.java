@@ -353,7 +353,7 @@ public final class Membership {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
-                                        "The token of the cell is used, replaced or older than an hour. 'hedgerow cell create' prints a new one; further nodes of a cell join with 'hedgerow cluster token'"));
+                                        "The token of the cell is used, replaced or older than an hour. 'hedgerow fleet cell create' prints a new one; further nodes of a cell join with 'hedgerow cluster token'"));
         tx.put(at, Tuple.of(row.string(0), row.number(1), join.instance()));
         return new Welcome(Tickets.key(key, join.cell()), topology(tx.snapshot(), join.cell()));
     }

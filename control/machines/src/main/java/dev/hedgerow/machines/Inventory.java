@@ -59,7 +59,7 @@ public record Inventory(
             } else if (machine.isStopped()
                     && own.stream().anyMatch(disk -> cellOf(disk.id()).isPresent())) {
                 problems.add(
-                        "The instance %s has a cell and is stopped: start it, or run 'hedgerow instance replace %<s'"
+                        "The instance %s has a cell and is stopped: start it, or run 'hedgerow fleet instance replace %<s'"
                                 .formatted(machine.id()));
             }
         }
@@ -69,7 +69,7 @@ public record Inventory(
                         cellOf(disk.id())
                                 .ifPresent(cell ->
                                         problems.add(
-                                                "The volume %s of the cell %s has no instance: run 'hedgerow instance replace %s'"
+                                                "The volume %s of the cell %s has no instance: run 'hedgerow fleet instance replace %s'"
                                                         .formatted(
                                                                 disk.id(),
                                                                 cell.cell().name(),
@@ -110,7 +110,7 @@ public record Inventory(
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.VOLUME_NOT_FOUND,
-                                "%s has no volume of %s, and no empty one takes its place; see 'hedgerow instance list --provider'. A member of a cluster is replaced by a join"
+                                "%s has no volume of %s, and no empty one takes its place; see 'hedgerow fleet instance list --provider'. A member of a cluster is replaced by a join"
                                         .formatted(machine, provider)));
     }
 
@@ -125,7 +125,7 @@ public record Inventory(
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "No cell has reported the volume %s; see 'hedgerow volume list --provider'"
+                                "No cell has reported the volume %s; see 'hedgerow fleet volume list --provider'"
                                         .formatted(volume)));
     }
 
@@ -139,7 +139,7 @@ public record Inventory(
     static HedgerowException missing(String provider, VolumeId id) {
         return HedgerowException.of(
                 Failure.VOLUME_NOT_FOUND,
-                "The provider %s has no volume %s; see 'hedgerow volume list --provider'"
+                "The provider %s has no volume %s; see 'hedgerow fleet volume list --provider'"
                         .formatted(provider, id));
     }
 }

@@ -229,7 +229,7 @@ public final class Machines {
                                 each -> each.volume().equals(volume) && each.name().equals(name))) {
                     throw HedgerowException.of(
                             Failure.NOT_FOUND,
-                            "The volume %s has no snapshot '%s'; see 'hedgerow volume list --provider'"
+                            "The volume %s has no snapshot '%s'; see 'hedgerow fleet volume list --provider'"
                                     .formatted(volume, name));
                 }
                 yield operations.enqueue(
@@ -295,7 +295,7 @@ public final class Machines {
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
-                                        "%s does not wait for an empty volume: start an instance with --on-volume and the token of 'hedgerow cell create'"
+                                        "%s does not wait for an empty volume: start an instance with --on-volume and the token of 'hedgerow fleet cell create'"
                                                 .formatted(wanted.instance())));
         return new VolumeOperation.Create(
                 new Ids(context.environment()).volume().value(),

@@ -229,7 +229,7 @@ final class ComputedVectorsTest {
                 var earlier =
                         new ViewAddress.AtTimestamp(
                                 branch, log.get(Math.max(0, log.size() - 2)).id());
-                var _ = graph.restore(MergeRequest.Restore.of(branch, earlier, "ann"), _ -> {});
+                var _ = graph.revertTo(MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {});
             }
             case 7 -> {
                 String mark =

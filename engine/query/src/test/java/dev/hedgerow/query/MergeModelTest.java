@@ -416,14 +416,14 @@ class MergeModelTest {
             }
             story.add("%s (%d) is restored to %d".formatted(branch, versions, earlier.number()));
             var request =
-                    new MergeRequest.Restore(
+                    new MergeRequest.RevertTo(
                             branch,
                             new ViewAddress.AtCommit(earlier.commit()),
                             Optional.empty(),
                             "",
                             "ann",
                             Optional.empty());
-            if (!graph.restore(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+            if (!graph.revertTo(request, _ -> {}).orThrow().commit().equals(head.commit())) {
                 graph.fillIndexes(branch, _ -> {});
                 ModelSchema restored = ModelSchema.of(graph.schema(branch), graph);
                 assertThat(earlier.schema().columns()).allMatch(restored::has);

@@ -69,7 +69,7 @@ public record Branch(
     /** Arranges that {@link Graph#fillIndexes} runs on a branch, durably. */
     public interface Backfills {
         /**
-         * Joins the transaction of a merge, restore or new branch that leaves an index incomplete.
+         * Joins the transaction of a merge, revert or new branch that leaves an index incomplete.
          */
         void request(Transaction tx, GraphId graph, String branch);
     }

@@ -11,7 +11,7 @@ import dev.hedgerow.graph.load.Loader;
 import dev.hedgerow.graph.merge.Differences;
 import dev.hedgerow.graph.merge.Merger;
 import dev.hedgerow.graph.merge.MissingCommits;
-import dev.hedgerow.graph.merge.Restoration;
+import dev.hedgerow.graph.merge.Reversion;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -40,7 +40,7 @@ public final class Graph {
     private final Loader loader;
     private final Branches branches;
     private final Merger merger;
-    private final Restoration restoration;
+    private final Reversion reversion;
     private final History history;
     private final NodeHistory nodeHistory;
     private final SchemaMigration schemas;
@@ -54,7 +54,7 @@ public final class Graph {
         this.loader = new Loader(graphContext);
         this.branches = new Branches(graphContext);
         this.merger = new Merger(graphContext);
-        this.restoration = new Restoration(graphContext);
+        this.reversion = new Reversion(graphContext);
         this.history = new History(graphContext);
         this.nodeHistory = new NodeHistory(graphContext);
         this.schemas = new SchemaMigration(graphContext);
@@ -389,22 +389,22 @@ public final class Graph {
     }
 
     /**
-     * Restores the nodes and edges that a branch had earlier, as one commit. They get the same keys
-     * and generated ids. The branch keeps its history, and its schema if that has only grown since;
-     * otherwise the earlier schema returns too. If the changes do not fit into one transaction,
-     * other writers of the branch get LOCKED meanwhile.
+     * Reverts a branch to the nodes and edges that it had earlier, as one commit. They get the same
+     * keys and generated ids. The branch keeps its history, and its schema if that has only grown
+     * since; otherwise the earlier schema returns too. If the changes do not fit into one
+     * transaction, other writers of the branch get LOCKED meanwhile.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; COMMIT_NOT_FOUND;
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;
      *     LOCKED; TOKEN_REUSED
      */
-    public WriteOutcome restore(MergeRequest.Restore request, MergeRequest.Progress progress) {
-        return graphContext.written(request.branch(), restoration.restore(request, progress));
+    public WriteOutcome revertTo(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
+        return graphContext.written(request.branch(), reversion.revertTo(request, progress));
     }
 
-    /** Previews a restore. Writes nothing. */
-    public LoadRequest.Preview previewRestore(MergeRequest.Restore request) {
-        return restoration.preview(request);
+    /** Previews a revert. Writes nothing. */
+    public LoadRequest.Preview previewRevertTo(MergeRequest.RevertTo request) {
+        return reversion.preview(request);
     }
 
     /**

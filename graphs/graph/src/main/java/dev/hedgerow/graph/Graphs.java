@@ -440,7 +440,7 @@ public final class Graphs {
     }
 
     /**
-     * Sets the listener that is told the graph and branch after each write, merge, restore and
+     * Sets the listener that is told the graph and branch after each write, merge, revert and
      * schema change on this node, whatever its outcome. It runs on the writer's thread, and must
      * not block.
      */

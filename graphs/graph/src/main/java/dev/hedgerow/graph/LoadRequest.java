@@ -112,12 +112,12 @@ public record LoadRequest(
     }
 
     /**
-     * The effect that a load or restore would have now.
+     * The effect that a load or revert would have now.
      *
      * @param head the newest commit of the branch
      * @param counts what it would change
      * @param changes the first {@link MergePreview#CHANGES_MAX} changes
-     * @param schema what a restore changes in the schema
+     * @param schema what a revert changes in the schema
      */
     public record Preview(
             CommitTimestamp head, Counts counts, List<Change> changes, List<SchemaStep> schema) {

@@ -154,22 +154,22 @@ public record MergeRequest(
     }
 
     /**
-     * A request to restore the nodes and edges that a branch had earlier, as one commit.
+     * A request to revert a branch to the nodes and edges that it had earlier, as one commit.
      *
      * @param at a commit or time in the history of the branch
-     * @param ifHead the restore is refused unless this is the newest commit of the branch
+     * @param ifHead the revert is refused unless this is the newest commit of the branch
      * @param message at most 4,096 characters; empty for a default message
      */
-    public record Restore(
+    public record RevertTo(
             String branch,
             ViewAddress at,
             Optional<CommitTimestamp> ifHead,
             String message,
             String actor,
             Optional<IdempotencyKey> idempotencyKey) {
-        /** A restore without conditions. */
-        public static Restore of(String branch, ViewAddress at, String actor) {
-            return new Restore(branch, at, Optional.empty(), "", actor, Optional.empty());
+        /** A revert without conditions. */
+        public static RevertTo of(String branch, ViewAddress at, String actor) {
+            return new RevertTo(branch, at, Optional.empty(), "", actor, Optional.empty());
         }
     }
 }

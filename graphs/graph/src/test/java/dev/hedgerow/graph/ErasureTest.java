@@ -277,7 +277,7 @@ final class ErasureTest {
                             _ -> {
                                 if (restores.getAndIncrement() == 0) {
                                     var request =
-                                            new MergeRequest.Restore(
+                                            new MergeRequest.RevertTo(
                                                     Branch.MAIN,
                                                     new ViewAddress.AtCommit(first),
                                                     Optional.empty(),
@@ -286,7 +286,7 @@ final class ErasureTest {
                                                     Optional.empty());
                                     assertThat(
                                                     site.graph
-                                                            .restore(request, _ -> {})
+                                                            .revertTo(request, _ -> {})
                                                             .orThrow()
                                                             .counts()
                                                             .total())

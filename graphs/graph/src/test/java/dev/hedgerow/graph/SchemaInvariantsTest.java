@@ -280,7 +280,7 @@ class SchemaInvariantsTest {
             var earlier =
                     new ViewAddress.AtCommit(any(graph.log(branch, Optional.empty(), 8)).id());
             story.add("restore %s to %s".formatted(branch, test.state(earlier)));
-            graph.restore(MergeRequest.Restore.of(branch, earlier, "ann"), _ -> {}).orThrow();
+            graph.revertTo(MergeRequest.RevertTo.of(branch, earlier, "ann"), _ -> {}).orThrow();
             graph.fillIndexes(branch, _ -> {});
             assertThat(unqualified(test.state(branch))).isEqualTo(unqualified(test.state(earlier)));
             done.merge("restored", 1, Integer::sum);

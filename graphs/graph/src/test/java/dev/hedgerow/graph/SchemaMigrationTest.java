@@ -69,7 +69,7 @@ class SchemaMigrationTest {
                                 .counts()
                                 .total())
                 .isEqualTo(3);
-        test.graph.restore(MergeRequest.Restore.of(MAIN, before, "ann"), _ -> {}).orThrow();
+        test.graph.revertTo(MergeRequest.RevertTo.of(MAIN, before, "ann"), _ -> {}).orThrow();
         assertThat(test.state(MAIN)).isEqualTo(rows);
     }
 

@@ -241,8 +241,8 @@ class SeveralEndsModelTest {
                 }
                 exportLoadsTheSameFacts(test, folder.resolve("copy" + play));
                 test.graph
-                        .restore(
-                                MergeRequest.Restore.of(
+                        .revertTo(
+                                MergeRequest.RevertTo.of(
                                         Branch.MAIN, new ViewAddress.AtCommit(commit), "ann"),
                                 _ -> {})
                         .orThrow();

@@ -175,8 +175,8 @@ public final class Schemas {
      *
      * @param versions every schema of the graph
      */
-    public static Schema restored(Schema earlier, Schema current, List<Schema> versions) {
-        return PartNumbers.restored(earlier, current, versions);
+    public static Schema reverted(Schema earlier, Schema current, List<Schema> versions) {
+        return PartNumbers.reverted(earlier, current, versions);
     }
 
     /** The same schema, whose next free numbers of parts are free in some other versions too. */

@@ -311,14 +311,14 @@ public final class History {
             @Constraint(byDefault = "false") Optional<Boolean> allowSelfMerge) {}
 
     /**
-     * A request to restore a branch.
+     * A request to revert a branch to an earlier state.
      *
      * @param at a commit or tag in the history of the branch, or a time
-     * @param on the branch to restore. Default: {@code main}.
-     * @param ifHead the restore is refused if the branch has another head
+     * @param on the branch to revert. Default: {@code main}.
+     * @param ifHead the revert is refused if the branch has another head
      * @param preview whether to write nothing and list the first 1,000 changes
      */
-    public record Restore(
+    public record RevertTo(
             @Constraint(examples = "2026-01-31T12:00:00Z") String at,
             Optional<String> on,
             Optional<String> ifHead,

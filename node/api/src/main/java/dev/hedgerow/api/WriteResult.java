@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param preview whether this is a preview. {@code commit} is then the head.
  * @param diff the changed rows, if the request asked for them
  * @param read for a load, the number of rows read, also rows without a change
- * @param schema for the preview of a restore, what changes in the schema
+ * @param schema for the preview of a revert, what changes in the schema
  */
 public record WriteResult(
         String graph,

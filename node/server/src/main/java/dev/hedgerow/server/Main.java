@@ -274,7 +274,7 @@ public final class Main {
                                                 configuration.url(port.port()),
                                                 port.unsigned()
                                                         ? "unsigned requests: for tests only"
-                                                        : "for access keys of 'hedgerow key create'")));
+                                                        : "for access keys of 'hedgerow table key create'")));
         consoleLink(files, url).ifPresent(System.out::println);
         System.out.println("hedgerow: listening on " + url);
     }

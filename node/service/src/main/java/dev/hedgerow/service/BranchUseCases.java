@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
-/** Lists branches, tags and history; creates, restores and deletes branches and tags. */
+/** Lists branches, tags and history; creates, reverts and deletes branches and tags. */
 public final class BranchUseCases {
     /** The maximum number of branches whose changes are signalled. */
     private static final int WATCHED_MAX = 1_000;
@@ -244,12 +244,12 @@ public final class BranchUseCases {
     }
 
     /**
-     * A request to restore the nodes and edges that a branch had earlier.
+     * A request to revert a branch to the nodes and edges that it had earlier.
      *
      * @param at a commit, a tag, or a time in the form that view addresses accept
      * @param message may be empty
      */
-    public record Restore(
+    public record RevertTo(
             String branch,
             String at,
             Optional<CommitTimestamp> ifHead,
@@ -264,51 +264,51 @@ public final class BranchUseCases {
     }
 
     /**
-     * Restores an earlier state of a branch as one commit.
+     * Reverts a branch to an earlier state as one commit.
      *
-     * @param progress an exception from it ends a large restore, and nothing is written
+     * @param progress an exception from it ends a large revert, and nothing is written
      */
-    public RowUseCases.NamedResult restore(
-            Principal principal, String graph, Restore restore, MergeRequest.Progress progress) {
-        Graph open = authorizer.commit(principal, "restore", graph, restore.branch());
+    public RowUseCases.NamedResult revertTo(
+            Principal principal, String graph, RevertTo revert, MergeRequest.Progress progress) {
+        Graph open = authorizer.commit(principal, "revert", graph, revert.branch());
 
-        var request = request(principal, restore);
-        var restored =
+        var request = request(principal, revert);
+        var reverted =
                 RequestOperation.runIfLarge(
                         serviceDependencies,
                         principal,
-                        "restore",
+                        "revert",
                         open,
-                        restore.branch(),
+                        revert.branch(),
                         run ->
                                 serviceDependencies
                                         .charged(
                                                 principal,
-                                                () -> open.restore(request, run.and(progress)))
+                                                () -> open.revertTo(request, run.and(progress)))
                                         .orThrow());
 
-        return new RowUseCases.NamedResult(open.entry().name(), restore.branch(), restored);
+        return new RowUseCases.NamedResult(open.entry().name(), revert.branch(), reverted);
     }
 
-    /** Previews a restore. Writes nothing. */
-    public RowUseCases.NamedPreview previewRestore(
-            Principal principal, String graph, Restore restore) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a restore", graph);
+    /** Previews a revert. Writes nothing. */
+    public RowUseCases.NamedPreview previewRevertTo(
+            Principal principal, String graph, RevertTo revert) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a revert", graph);
         return new RowUseCases.NamedPreview(
                 open.entry().name(),
-                restore.branch(),
+                revert.branch(),
                 serviceDependencies.charged(
-                        principal, () -> open.previewRestore(request(principal, restore))));
+                        principal, () -> open.previewRevertTo(request(principal, revert))));
     }
 
-    private MergeRequest.Restore request(Principal principal, Restore restore) {
-        return new MergeRequest.Restore(
-                restore.branch(),
-                restore.address(),
-                restore.ifHead(),
-                restore.message(),
+    private MergeRequest.RevertTo request(Principal principal, RevertTo revert) {
+        return new MergeRequest.RevertTo(
+                revert.branch(),
+                revert.address(),
+                revert.ifHead(),
+                revert.message(),
                 principal.actor(),
-                idempotency(principal, restore.key()));
+                idempotency(principal, revert.key()));
     }
 
     private Optional<IdempotencyKey> idempotency(Principal principal, Optional<String> key) {

@@ -443,10 +443,10 @@ public final class MergeUseCases {
         createBranch(principal, graph, branch, merge);
         CommitTimestamp before = previous.id();
         String title = Review.title("Undo: " + review.title(), branch);
-        var restore =
-                new BranchUseCases.Restore(
+        var revert =
+                new BranchUseCases.RevertTo(
                         branch, before.toString(), Optional.empty(), title, Optional.empty());
-        var _ = branches.restore(principal, graph, restore, _ -> {});
+        var _ = branches.revertTo(principal, graph, revert, _ -> {});
         String message =
                 "Restores the rows that the merge %s of %s changed. The schema %s."
                         .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");

@@ -252,7 +252,7 @@ class StoryTest {
         JsonNode loaded = json("load", "flights", "--node", airports, "--edge", routes);
         assertThat(loaded.at("/counts/Airport/inserted").asLong()).isEqualTo(3376);
         assertThat(loaded.at("/counts/Route/inserted").asLong()).isEqualTo(5366);
-        run(0, "warm", "flights");
+        run(0, "graph", "warm", "flights");
         JsonNode busiest = json("query", "flights", BUSIEST);
         assertThat(busiest.at("/rows/0/0").asString()).isEqualTo("ATL");
         assertThat(busiest.at("/rows/0/1").asLong()).isEqualTo(829_034);
@@ -271,7 +271,7 @@ class StoryTest {
         run(0, "branch", "create", "flights", "closing");
         String row = "{\"op\":\"delete\",\"type\":\"Airport\",\"data\":{\"iata\":\"ABI\"}}";
         run(0, "mutate", "flights@closing", row);
-        run(0, "branch", "merge", "flights", "closing");
+        run(0, "merge", "flights", "closing");
         String head = json("graph", "show", "flights").at("/commit").asString();
         String count = "MATCH (a:Airport) RETURN count(*)";
         JsonNode seen = json("query", "flights", count, "--min-commit", head);

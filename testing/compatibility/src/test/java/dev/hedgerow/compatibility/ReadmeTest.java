@@ -82,7 +82,8 @@ final class ReadmeTest {
             PackagedNode packaged = node.packaged();
             List<Example> key =
                     examples.stream()
-                            .filter(example -> example.command().startsWith("hedgerow key create"))
+                            .filter(example ->
+                                    example.command().startsWith("hedgerow table key create"))
                             .map(example ->
                                     new Example(example.line(), example.command() + " >key", ""))
                             .toList();

@@ -1,23 +1,27 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code backup create|check|restore}. */
+/** The commands {@code backup create|check|restore|list|fetch}. */
 @Command(
         name = "backup",
         description = {
-            "Back up all data of a server, and restore it",
-            "To undo changes of one graph, use 'hedgerow graph restore' instead."
+            "Back up a server, its cell or one graph, and restore it",
+            "To undo changes of one graph, use 'hedgerow revert --to' instead."
         })
 public final class BackupCommands {
     private final Session session;
@@ -28,13 +32,36 @@ public final class BackupCommands {
 
     @Command(
             name = "create",
-            description = "Back up a running server into a directory on its machine")
+            description =
+                    "Back up a running server into a directory, or a graph or cell to the archive")
     int create(
             @Parameters(
+                            arity = "0..1",
                             paramLabel = "BACKUP",
-                            description = "A new or empty directory outside the data directory")
-                    Path directory) {
-        String path = directory.toAbsolutePath().normalize().toString();
+                            description =
+                                    "A new or empty directory on the server's machine, outside the data directory")
+                    Optional<Path> directory,
+            @Option(
+                            names = "--graph",
+                            paramLabel = "GRAPH",
+                            description =
+                                    "Back up this graph to the archive location, incrementally")
+                    Optional<GraphAddress> graph,
+            @Option(
+                            names = "--cell",
+                            description = "Back up the server's cell to the archive location")
+                    boolean cell) {
+        if (Collections.frequency(List.of(directory.isPresent(), graph.isPresent(), cell), true)
+                != 1) {
+            throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
+        }
+        if (directory.isEmpty()) {
+            var graphs = session.node().graphs();
+            Operation started =
+                    graph.map(each -> graphs.backUp(each.graph())).orElseGet(graphs::backUpCell);
+            return OperationCommands.watch(session, started.id());
+        }
+        String path = directory.get().toAbsolutePath().normalize().toString();
         return session.answer(
                 session.node().node().backup(path),
                 b ->
@@ -54,25 +81,41 @@ public final class BackupCommands {
     @Command(
             name = "restore",
             description = {
-                "Create a data directory from a backup",
-                "--data DIR names a new or empty directory. Then run 'hedgerow up --data DIR'."
+                "Create a data directory from a backup, or a graph from the archive",
+                "--data DIR names a new or empty directory. Then run 'hedgerow up --data DIR'.",
+                "With --graph, a running server creates the graph."
             })
     int restore(
-            @Parameters(paramLabel = "BACKUP") Path backup,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "BACKUP",
+                            description =
+                                    "Its directory. With --graph, its id; default: the newest")
+                    Optional<String> backup,
             @Option(
                             names = "--revoke-tokens",
                             description = "End all tokens and access keys of the backup")
-                    boolean revokesTokens) {
-        return LauncherCommands.needsLauncher(
-                "backup restore " + backup + (revokesTokens ? " --revoke-tokens" : ""));
-    }
-
-    @Command(
-            name = "graph",
-            description = "Back up one graph to the archive location, incrementally")
-    int graph(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
-        return OperationCommands.watch(
-                session, session.node().graphs().backUp(address.graph()).id());
+                    boolean revokesTokens,
+            @Option(
+                            names = "--graph",
+                            paramLabel = "NAME",
+                            description = "Restore only the graph that had this name")
+                    Optional<String> graph,
+            @Option(
+                            names = "--as",
+                            paramLabel = "NAME",
+                            description = "Another name for the new graph")
+                    Optional<String> name) {
+        if (graph.isEmpty()) {
+            return LauncherCommands.needsLauncher("backup restore");
+        }
+        if (revokesTokens) {
+            throw UsageErrors.of("The backup of a graph has no tokens: leave out --revoke-tokens");
+        }
+        var request = new Graph.RestoreBackup(graph.get(), backup, name.orElse(graph.get()));
+        return session.answer(
+                session.node().graphs().restoreBackup(request),
+                made -> session.print("Restored %s at %s".formatted(made.name(), made.commit())));
     }
 
     @Command(
@@ -83,25 +126,6 @@ public final class BackupCommands {
         Table table = Table.of("BACKUP", "TIME");
         all.backups().forEach(each -> table.row(each.id(), TextFormat.moment(each.at())));
         return session.answer(all, _ -> session.table(table, "There are no backups."));
-    }
-
-    @Command(
-            name = "restore-graph",
-            description = "Create a graph from its backup in the archive location")
-    int restoreGraph(
-            @Parameters(paramLabel = "GRAPH", description = "Its name at that time") String graph,
-            @Option(names = "--backup", paramLabel = "ID", description = "Default: the newest")
-                    Optional<String> backup,
-            @Option(
-                            names = "--as",
-                            paramLabel = "NAME",
-                            description = "Another name for the new graph")
-                    Optional<String> name) {
-        return session.answer(
-                session.node()
-                        .graphs()
-                        .restoreBackup(new Graph.RestoreBackup(graph, backup, name.orElse(graph))),
-                made -> session.print("Restored %s at %s".formatted(made.name(), made.commit())));
     }
 
     @Command(
@@ -119,10 +143,5 @@ public final class BackupCommands {
             @Parameters(paramLabel = "BACKUP", description = "A new or empty directory")
                     Path directory) {
         return LauncherCommands.needsLauncher("backup fetch " + backup + " " + directory);
-    }
-
-    @Command(name = "cell", description = "Back up the server's cell to the archive location now")
-    int cell() {
-        return OperationCommands.watch(session, session.node().graphs().backUpCell().id());
     }
 }

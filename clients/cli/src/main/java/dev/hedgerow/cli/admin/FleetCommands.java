@@ -10,7 +10,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The commands {@code fleet rebalance|reconcile}. */
-@Command(name = "fleet", description = "Even out the cells, and compare them with the registry")
+@Command(
+        name = "fleet",
+        description = "Manage the cells of a fleet, with their instances, volumes and tiers")
 public final class FleetCommands {
     static final String DRY_RUN = "Show the plan, and move nothing";
     private final Session session;

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code placement show|explain}. */
+/** The commands {@code fleet placement show|explain}. */
 @Command(name = "placement", description = "Show where a graph is stored, or would be")
 public final class PlacementCommands {
     private final Session session;

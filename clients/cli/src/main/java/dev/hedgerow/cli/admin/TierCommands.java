@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code tier set|list}. */
+/** The commands {@code fleet tier set|list}. */
 @Command(name = "tier", description = "Limit the size and memory of the graphs in a class of cells")
 public final class TierCommands {
     private final Session session;

@@ -1,40 +1,23 @@
 package dev.hedgerow.cli.command;
 
-import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.History;
-import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
-import dev.hedgerow.cli.terminal.ChangeTable;
-import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code branch create|list|protect|unprotect|delete|merge}. */
-@Command(name = "branch", description = "Create, list, merge, protect and delete branches")
+/** The commands {@code branch create|list|protect|unprotect|delete|unify}. */
+@Command(name = "branch", description = "Create, list, protect and delete branches")
 public final class BranchCommands {
-    /** Rows that a preview lists. */
-    private static final int SHOWN_CHANGES = 20;
-
-    private static final String DUPLICATE = "duplicate";
-    static final String COLLISION = "id-collision";
-
     private final Session session;
 
     public BranchCommands(Session session) {
@@ -122,61 +105,6 @@ public final class BranchCommands {
                                         .formatted(name, b.graph(), b.commit())));
     }
 
-    @Command(name = "merge", description = "Merge a branch into another, or preview the merge")
-    int merge(
-            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "FROM", description = "The branch to merge") String from,
-            @Option(
-                            names = "--into",
-                            paramLabel = "BRANCH",
-                            defaultValue = GraphAddress.MAIN,
-                            description = "The branch to merge into; default: main")
-                    String into,
-            @Option(names = "--preview", description = "Show what would change; write nothing")
-                    boolean preview,
-            @Option(
-                            names = "--take",
-                            paramLabel = "ours|theirs",
-                            description = "Resolve all other conflicts with this side")
-                    Optional<String> take,
-            @Option(
-                            names = "--resolve",
-                            paramLabel = "ENTITY[.PROPERTY]=SIDE",
-                            description = "Resolve one conflict: ours, theirs or base")
-                    List<String> resolve,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT")
-                    Optional<String> message) {
-        GraphClient calls = calls(graphAddress);
-        if (preview) {
-            if (take.isPresent() || resolve != null || message.isPresent()) {
-                throw UsageErrors.of(
-                        "--preview shows the conflicts unresolved, and makes no commit: leave out --take, --resolve and --message");
-            }
-            return session.answer(calls.previewMerge(from, into), this::print);
-        }
-        List<History.Resolution> resolutions = resolve == null ? List.of() : parsed(resolve);
-        try {
-            WriteResult writeResult =
-                    merged(calls, new History.Merge(from, into, resolutions, take, message));
-            return session.answer(
-                    writeResult,
-                    w ->
-                            session.print(
-                                    "Merged %s into %s of %s at %s: %s"
-                                            .formatted(
-                                                    from,
-                                                    into,
-                                                    w.graph(),
-                                                    w.commit(),
-                                                    rows(w.counts()))));
-        } catch (ClientException e) {
-            printConflicts(e);
-            throw e;
-        }
-    }
-
     @Command(
             name = "unify",
             description =
@@ -214,181 +142,6 @@ public final class BranchCommands {
                                 .formatted(written.commit(), CellFormat.changes(written.counts())));
             }
         }
-    }
-
-    /** Lists the conflicts of a refused merge, if it has any, and says how to resolve them. */
-    void printConflicts(ClientException refusal) {
-        if (!session.json() && !refusal.conflicts().isEmpty()) {
-            conflicts(refusal.conflicts()).print(session.terminal(), "  ");
-            refusal.conflicts().stream()
-                    .filter(each -> !List.of(DUPLICATE, COLLISION).contains(each.kind()))
-                    .findFirst()
-                    .ifPresent(first ->
-                            session.print(
-                                    "Resolve one with --resolve '%s=theirs'%s, or all with --take theirs"
-                                            .formatted(
-                                                    address(first),
-                                                    first.caption().isPresent()
-                                                                    && !first.property().isEmpty()
-                                                            ? ", those of a label with --resolve ':LABEL.%s=theirs'"
-                                                                    .formatted(first.property())
-                                                            : "")));
-            if (refusal.conflicts().stream().anyMatch(each -> each.kind().equals(DUPLICATE))) {
-                session.print(
-                        "Make one node of each duplicate with 'hedgerow branch unify', then merge again");
-            }
-            refusal.conflicts().stream()
-                    .filter(each -> each.kind().equals(COLLISION))
-                    .findFirst()
-                    .ifPresent(first ->
-                            session.print(
-                                    "%s, with --resolve '%s=theirs'"
-                                            .formatted(first.problem(), address(first))));
-        }
-    }
-
-    static String address(History.Conflict conflict) {
-        return conflict.property().isEmpty()
-                ? conflict.entity()
-                : conflict.entity() + "." + conflict.property();
-    }
-
-    private WriteResult merged(GraphClient calls, History.Merge merge) {
-        try (ProgressBar progressBar =
-                new ProgressBar(session.terminal(), session.environment().clock())) {
-            return calls.merge(merge, shown(progressBar, "merging"));
-        }
-    }
-
-    /** Shows the progress of a long write. */
-    static Consumer<Operation.Progress> shown(ProgressBar bar, String action) {
-        return progress ->
-                bar.show(
-                        action,
-                        progress.done(),
-                        progress.total().orElse(0L),
-                        TextFormat.count(progress.done()) + " " + progress.unit());
-    }
-
-    static List<History.Resolution> parsed(List<String> texts) {
-        List<History.Resolution> resolutions = new ArrayList<>();
-        for (String text : texts) {
-            int equals = text.lastIndexOf('=');
-            if (equals < 1) {
-                throw new IllegalArgumentException(
-                        "'%s' is not a resolution: expected ENTITY.PROPERTY=ours".formatted(text));
-            }
-            String what = text.substring(0, equals);
-            // a key can contain dots, and ends with a bracket
-            int dot = what.indexOf('.', what.lastIndexOf(']') + 1);
-            String entity = dot < 0 ? what : what.substring(0, dot);
-            String property = dot < 0 ? null : what.substring(dot + 1);
-            String side = text.substring(equals + 1);
-            resolutions.add(
-                    new History.Resolution(
-                            entity,
-                            Optional.ofNullable(property),
-                            Optional.of(side),
-                            Optional.empty()));
-        }
-        return resolutions;
-    }
-
-    /** A merge may change the schema alone. */
-    static String rows(Map<String, Counts> counts) {
-        return counts.isEmpty() ? "no rows changed" : CellFormat.counts(counts);
-    }
-
-    void print(History.MergePreview preview) {
-        print("Merging %s (%s) into".formatted(preview.from(), preview.fromCommit()), preview);
-    }
-
-    /**
-     * @param action the words before the name of the branch that would change
-     */
-    void print(String action, History.MergePreview preview) {
-        session.print(
-                "%s %s (%s): %s, %s"
-                        .formatted(
-                                action,
-                                preview.into(),
-                                preview.intoCommit(),
-                                rows(preview.counts()),
-                                preview.inConflict() == 0
-                                        ? "no conflicts"
-                                        : TextFormat.plural(preview.inConflict(), "conflict")));
-        preview.schema().forEach(step -> session.print("  schema: " + step));
-        List<History.Change> shown = preview.changes().stream().limit(SHOWN_CHANGES).toList();
-        long changes = preview.counts().values().stream().mapToLong(Counts::all).sum();
-        if (preview.changes().size() > SHOWN_CHANGES) {
-            if (changes > preview.changes().size()) {
-                session.print(
-                        "  In the first %s of %s; the others can change other properties:"
-                                .formatted(
-                                        TextFormat.count(preview.changes().size()),
-                                        TextFormat.plural(changes, "change")));
-            }
-            byProperty(preview.changes()).print(session.terminal(), "  ");
-        }
-        if (!shown.isEmpty()) {
-            ChangeTable.of(shown).print(session.terminal(), "  ");
-        }
-        if (!preview.conflicts().isEmpty()) {
-            conflicts(preview.conflicts()).print(session.terminal(), "  ");
-            preview.conflicts().stream()
-                    .filter(each -> each.property().isEmpty())
-                    .limit(SHOWN_CHANGES)
-                    .forEach(each -> session.print("  " + each.problem()));
-        }
-        if (!preview.violations().isEmpty()) {
-            session.print("The merge would be rejected:");
-            preview.violations().forEach(violation -> session.print("  " + violation));
-        }
-        if (changes > shown.size()) {
-            long more = changes - shown.size();
-            session.print("  … and %s more".formatted(TextFormat.plural(more, "change")));
-        } else if (preview.truncated()) {
-            session.print("  … and more conflicts");
-        }
-    }
-
-    /** How many updated rows get another value of each property, and how many lose it. */
-    private static Table byProperty(List<History.Change> changes) {
-        Map<String, long[]> counts = new TreeMap<>();
-        for (History.Change change : changes) {
-            if (!change.op().equals("update")) {
-                continue;
-            }
-            String type = change.edge().isEmpty() ? change.type() : change.edge();
-            var after = change.data().orElse(Map.of());
-            change.before()
-                    .orElse(Map.of())
-                    .forEach((name, before) -> {
-                        Object now = after.get(name);
-                        if (!Objects.equals(before, now)) {
-                            long[] count =
-                                    counts.computeIfAbsent(type + "." + name, _ -> new long[2]);
-                            count[now == null ? 1 : 0]++;
-                        }
-                    });
-        }
-        Table table = Table.of("PROPERTY", "CHANGED", "NOW WITHOUT A VALUE");
-        counts.forEach((name, count) ->
-                table.row(name, TextFormat.count(count[0]), TextFormat.count(count[1])));
-        return table;
-    }
-
-    static Table conflicts(List<History.Conflict> conflicts) {
-        Table table = Table.of("CONFLICT", "PROPERTY", "BASE", "OURS", "THEIRS");
-        for (History.Conflict conflict : conflicts) {
-            table.row(
-                    conflict.caption().orElse(conflict.entity()),
-                    conflict.property().isEmpty() ? conflict.kind() : conflict.property(),
-                    CellFormat.text(conflict.base().value()),
-                    CellFormat.text(conflict.ours().value()),
-                    CellFormat.text(conflict.theirs().value()));
-        }
-        return table;
     }
 
     private GraphClient calls(GraphAddress graphAddress) {

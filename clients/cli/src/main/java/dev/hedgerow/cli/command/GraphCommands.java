@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
 /** The commands {@code graph …}. */
 @Command(
         name = "graph",
-        description = "Create, list, show, restore and delete graphs, and limit their history")
+        description = "Create, list, show, copy and delete graphs, and limit their history")
 public final class GraphCommands {
     static final String SCHEMA =
             "The schema; 'hedgerow help schema-language' explains the language";
@@ -267,6 +267,16 @@ public final class GraphCommands {
         return session.answer(plan, _ -> session.print(text));
     }
 
+    @Command(name = "warm", description = "Read a graph into memory before its first query")
+    int warm(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Option(names = "--no-wait", description = "Only start it") boolean noWait) {
+        Operation started = session.node().graph(graphAddress.graph()).warm();
+        return noWait
+                ? session.answer(started, o -> session.print("Started %s".formatted(o.id())))
+                : OperationCommands.watch(session, started.id());
+    }
+
     @Command(name = "hibernate", description = "Keep a graph in the archive until its next request")
     int hibernate(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
         return OperationCommands.watch(
@@ -284,55 +294,6 @@ public final class GraphCommands {
     }
 
     @Command(
-            name = "restore",
-            description = "Undo changes: reset a branch to an earlier state, as a new commit",
-            footer = {
-                "",
-                "The restore is one new commit, so it can be undone in the same way. A schema that has only",
-                "grown stays. After a drop, a conversion or a stricter rule, the earlier schema returns too.",
-                "",
-                "Examples:",
-                "  hedgerow graph restore shop --at '2026-01-31 12:00' --preview",
-                "  hedgerow graph restore shop@trial --at co_0f3k2m9x7c1ab",
-            })
-    int restore(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Option(
-                            names = "--at",
-                            required = true,
-                            paramLabel = "TIME|COMMIT|TAG",
-                            description = "The state to restore; 'hedgerow log' lists the commits")
-                    String at,
-            @Option(names = "--preview", description = "Show what would change; write nothing")
-                    boolean preview,
-            @Option(
-                            names = "--if-head",
-                            paramLabel = "COMMIT",
-                            description = "Reject if the branch has another newest commit")
-                    Optional<String> ifHead,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT")
-                    Optional<String> message) {
-        var restore =
-                new History.Restore(
-                        at,
-                        Optional.of(graphAddress.branch()),
-                        ifHead,
-                        message,
-                        Optional.of(preview));
-        WriteResult result;
-        try (var progressBar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            result =
-                    session.node()
-                            .graph(graphAddress.graph())
-                            .restore(restore, BranchCommands.shown(progressBar, "restoring"));
-        }
-        return session.answer(
-                result, r -> new RowCommands(session).printWritten("Restored", r, preview));
-    }
-
-    @Command(
             name = "fork",
             description = "Create an independent graph with the schema and rows of a view")
     int fork(
@@ -345,7 +306,7 @@ public final class GraphCommands {
                             .graph(graphAddress.graph())
                             .fork(
                                     new History.Fork(name, graphAddress.at()),
-                                    BranchCommands.shown(bar, "copying"));
+                                    MergeCommands.shown(bar, "copying"));
         }
         return session.answer(
                 result,
@@ -356,7 +317,7 @@ public final class GraphCommands {
                                                 graphAddress,
                                                 name,
                                                 r.commit(),
-                                                BranchCommands.rows(r.counts()))));
+                                                MergeCommands.rows(r.counts()))));
     }
 
     @Command(

@@ -1,7 +1,9 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.cli.session.HelpLayout;
 import dev.hedgerow.cli.session.HelpPages;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -9,6 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code help}, which prints a help page. */
@@ -27,8 +30,16 @@ public final class HelpCommands {
             @Parameters(
                             arity = "0..*",
                             paramLabel = "COMMAND|PAGE",
-                            description = "'hedgerow help' lists both")
-                    @Nullable List<String> names) {
+                            description = "'hedgerow help --all' lists both")
+                    @Nullable List<String> names,
+            @Option(names = "--all", description = "List all commands, not only the everyday ones")
+                    boolean all) {
+        if (all) {
+            if (names != null) {
+                throw UsageErrors.of("--all lists the commands: leave out the name, or --all");
+            }
+            HelpLayout.listAll(root);
+        }
         if (names != null && names.size() == 1 && HelpPages.names().contains(names.getFirst())) {
             session.print(HelpPages.text(names.getFirst()));
             return 0;
@@ -54,6 +65,6 @@ public final class HelpCommands {
                         .formatted(
                                 line.getCommandSpec().qualifiedName(),
                                 name,
-                                fix.isEmpty() ? "'hedgerow help' lists them" : fix));
+                                fix.isEmpty() ? "'hedgerow help --all' lists them" : fix));
     }
 }

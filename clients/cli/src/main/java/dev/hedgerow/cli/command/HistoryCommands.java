@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,12 +30,36 @@ import picocli.CommandLine.Parameters;
  */
 @Command
 public final class HistoryCommands {
-    private static final String PREVIEW = "Show what would change; write nothing";
-    private static final String TAKE = "Resolve all other conflicts; ours keeps the branch's value";
-    private static final String RESOLVE = "Resolve one conflict: ours, theirs or base";
-    private static final String IF_HEAD = "Reject if the branch has another newest commit";
-
     private final Session session;
+
+    /** The options of {@code revert} and {@code cherry-pick}. */
+    static final class PickOptions {
+        @Option(names = "--preview", description = "Show what would change; write nothing")
+        boolean preview;
+
+        @Option(
+                names = "--take",
+                paramLabel = "ours|theirs",
+                description = "Resolve all other conflicts; ours keeps the branch's value")
+        Optional<String> take = Optional.empty();
+
+        @Option(
+                names = "--resolve",
+                paramLabel = "ENTITY[.PROPERTY]=SIDE",
+                description = "Resolve one conflict: ours, theirs or base")
+        @Nullable List<String> resolve;
+
+        @Option(
+                names = "--if-head",
+                paramLabel = "COMMIT",
+                description = "Reject if the branch has another newest commit")
+        Optional<String> ifHead = Optional.empty();
+
+        @Option(
+                names = {"-m", "--message"},
+                paramLabel = "TEXT")
+        Optional<String> message = Optional.empty();
+    }
 
     public HistoryCommands(Session session) {
         this.session = session;
@@ -104,36 +130,57 @@ public final class HistoryCommands {
 
     @Command(
             name = "revert",
-            description = "Undo one commit with a new one; later changes stay",
-            footer = {"", "Example:", "  hedgerow revert shop co_0f3k2m9x7c1ab --preview"})
+            description = "Undo one commit, or all after one, with a new commit",
+            footer = {
+                "",
+                "Reverting a COMMIT keeps later changes. With --to, the branch gets the rows that it had then.",
+                "A schema that has only grown stays. After a drop, a conversion or a stricter rule, the earlier",
+                "schema returns too.",
+                "",
+                "Examples:",
+                "  hedgerow revert shop co_0f3k2m9x7c1ab --preview",
+                "  hedgerow revert shop@trial --to '2026-01-31 12:00'"
+            })
     int revert(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
-            @Parameters(paramLabel = "COMMIT") String commit,
-            @Option(names = "--preview", description = PREVIEW) boolean preview,
-            @Option(names = "--take", paramLabel = "ours|theirs", description = TAKE)
-                    Optional<String> take,
+            @Parameters(index = "0", paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
+            @Parameters(index = "1", arity = "0..1", paramLabel = "COMMIT") Optional<String> commit,
             @Option(
-                            names = "--resolve",
-                            paramLabel = "ENTITY[.PROPERTY]=SIDE",
-                            description = RESOLVE)
-                    List<String> resolve,
-            @Option(names = "--if-head", paramLabel = "COMMIT", description = IF_HEAD)
-                    Optional<String> ifHead,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT")
-                    Optional<String> message) {
-        return pick(
-                Pick.REVERT,
-                graphAddress,
-                preview,
-                new History.Pick(
-                        commit,
-                        Optional.of(graphAddress.branch()),
-                        Optional.ofNullable(resolve).map(BranchCommands::parsed),
-                        take,
-                        ifHead,
-                        message));
+                            names = "--to",
+                            paramLabel = "TIME|COMMIT|TAG",
+                            description =
+                                    "Undo everything after it; 'hedgerow log' lists the commits")
+                    Optional<String> to,
+            @Mixin PickOptions options) {
+        if (commit.isPresent() == to.isPresent()) {
+            throw UsageErrors.of(
+                    "Give either the commit to undo, or --to with the state to return to");
+        }
+        return to.isPresent()
+                ? revertTo(graphAddress, to.get(), options)
+                : pick(Pick.REVERT, graphAddress, commit.orElseThrow(), options);
+    }
+
+    private int revertTo(GraphAddress address, String to, PickOptions options) {
+        if (options.take.isPresent() || options.resolve != null) {
+            throw UsageErrors.of("--to has no conflicts: leave out --take and --resolve");
+        }
+        var request =
+                new History.RevertTo(
+                        to,
+                        Optional.of(address.branch()),
+                        options.ifHead,
+                        options.message,
+                        Optional.of(options.preview));
+        WriteResult result;
+        try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
+            result =
+                    session.node()
+                            .graph(address.graph())
+                            .revertTo(request, MergeCommands.shown(bar, "reverting"));
+        }
+
+        return session.answer(
+                result, r -> new RowCommands(session).printWritten("Reverted", r, options.preview));
     }
 
     @Command(
@@ -143,38 +190,23 @@ public final class HistoryCommands {
     int cherryPick(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress graphAddress,
             @Parameters(paramLabel = "COMMIT") String commit,
-            @Option(names = "--preview", description = PREVIEW) boolean preview,
-            @Option(names = "--take", paramLabel = "ours|theirs", description = TAKE)
-                    Optional<String> take,
-            @Option(
-                            names = "--resolve",
-                            paramLabel = "ENTITY[.PROPERTY]=SIDE",
-                            description = RESOLVE)
-                    List<String> resolve,
-            @Option(names = "--if-head", paramLabel = "COMMIT", description = IF_HEAD)
-                    Optional<String> ifHead,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT")
-                    Optional<String> message) {
-        return pick(
-                Pick.CHERRY_PICK,
-                graphAddress,
-                preview,
+            @Mixin PickOptions options) {
+        return pick(Pick.CHERRY_PICK, graphAddress, commit, options);
+    }
+
+    private int pick(Pick kind, GraphAddress graphAddress, String commit, PickOptions options) {
+        var pick =
                 new History.Pick(
                         commit,
                         Optional.of(graphAddress.branch()),
-                        Optional.ofNullable(resolve).map(BranchCommands::parsed),
-                        take,
-                        ifHead,
-                        message));
-    }
-
-    private int pick(Pick kind, GraphAddress graphAddress, boolean preview, History.Pick pick) {
+                        Optional.ofNullable(options.resolve).map(MergeCommands::parsed),
+                        options.take,
+                        options.ifHead,
+                        options.message);
         GraphClient calls = session.node().graph(graphAddress.graph());
-        var merges = new BranchCommands(session);
+        var merges = new MergeCommands(session);
         boolean reverts = kind == Pick.REVERT;
-        if (preview) {
+        if (options.preview) {
             if (Stream.of(pick.policy(), pick.resolutions(), pick.ifHead(), pick.message())
                     .anyMatch(Optional::isPresent)) {
                 throw UsageErrors.of(
@@ -196,7 +228,7 @@ public final class HistoryCommands {
                     calls.pick(
                             kind,
                             pick,
-                            BranchCommands.shown(bar, reverts ? "reverting" : "repeating"));
+                            MergeCommands.shown(bar, reverts ? "reverting" : "repeating"));
         } catch (ClientException e) {
             merges.printConflicts(e);
             throw e;
@@ -212,7 +244,7 @@ public final class HistoryCommands {
                                                 r.branch(),
                                                 r.graph(),
                                                 r.commit(),
-                                                BranchCommands.rows(r.counts()))));
+                                                MergeCommands.rows(r.counts()))));
     }
 
     @Command(

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code key create|list|revoke} for access keys of the DynamoDB API. */
+/** The commands {@code table key create|list|revoke} for access keys of the DynamoDB API. */
 @Command(name = "key", description = "Create, list and revoke access keys of the DynamoDB API")
 public final class KeyCommands {
     private static final int LISTED = 1000;
@@ -85,7 +85,7 @@ public final class KeyCommands {
 
     @Command(name = "revoke", description = "Revoke a key")
     int revoke(
-            @Parameters(paramLabel = "KEY", description = "Its id, from 'hedgerow key list'")
+            @Parameters(paramLabel = "KEY", description = "Its id, from 'hedgerow table key list'")
                     String id) {
         AccessKey.Revoked revoked = session.node().keys().revoke(id);
         return session.answer(

@@ -233,7 +233,7 @@ final class NodeDiagnosis {
                         bad(
                                 "graphs",
                                 GraphCommands.offline(offline),
-                                "start the nodes of these cells, or 'hedgerow instance replace' one on a volume; see 'hedgerow cell list'"));
+                                "start the nodes of these cells, or 'hedgerow fleet instance replace' one on a volume; see 'hedgerow fleet cell list'"));
         for (Graph graph : graphs) {
             graph.freshness().ifPresent(fresh -> graph(graph.name(), fresh));
         }

@@ -1,21 +1,24 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.FindResult;
+import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.cli.query.Arguments;
 import dev.hedgerow.cli.query.CypherShell;
+import dev.hedgerow.cli.query.GqOption;
+import dev.hedgerow.cli.query.QueryOptions;
 import dev.hedgerow.cli.query.QueryRunner;
 import dev.hedgerow.cli.query.ResultFormat;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -36,62 +40,45 @@ public final class QueryCommands {
         this.session = session;
     }
 
-    @Command(name = "query", description = "Run a Cypher query, which can also change the graph")
+    @Command(
+            name = "query",
+            description = "Run a Cypher query, which can also change the graph",
+            footer = {
+                "",
+                "It also runs one query of a .gq file:",
+                "  hedgerow query team team.gq experts --edition 2 -p topic=engine"
+            })
     int query(
-            @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
+            @Parameters(index = "0", paramLabel = "GRAPH[@VIEW]") GraphAddress address,
             @Parameters(
-                            paramLabel = "CYPHER",
-                            description = "The query; - reads it from the standard input")
-                    String cypher,
-            @Option(
-                            names = {"-p", "--parameter"},
-                            paramLabel = "NAME=VALUE",
-                            description = "A parameter; the value is JSON, or else a string")
-                    @Nullable List<String> parameters,
-            @Option(
-                            names = "--format",
-                            paramLabel = "FORMAT",
-                            defaultValue = "table",
-                            description = "table, csv, jsonl or markdown")
-                    ResultFormat format,
-            @Option(
-                            names = {"-m", "--message"},
-                            paramLabel = "TEXT",
-                            description = "The message of the commit, if there is one")
-                    Optional<String> message,
-            @Option(
-                            names = "--merge",
-                            paramLabel = "BRANCH",
-                            description = "Query the state after a merge of this branch")
-                    Optional<String> merge,
-            @Option(
-                            names = "--min-commit",
-                            paramLabel = "COMMIT",
-                            description = "Fail when the answer cannot contain this commit")
-                    Optional<String> minCommit,
-            @Option(
-                            names = "--timeout",
-                            paramLabel = "SECONDS",
-                            description = "Cancel the query after this time; default: 10")
-                    Optional<Double> timeout,
-            @Option(
-                            names = "--max-rows",
-                            paramLabel = "N",
-                            description =
-                                    "Default: 40 on a terminal, 10,000 elsewhere, all as csv or jsonl")
-                    Optional<Integer> maxRows)
+                            index = "1",
+                            paramLabel = "CYPHER|FILE.gq",
+                            description = "The query; - reads Cypher from the standard input")
+                    String source,
+            @Parameters(
+                            index = "2",
+                            arity = "0..1",
+                            paramLabel = "NAME",
+                            description = "The query, if the .gq file has several")
+                    Optional<String> name,
+            @Mixin GqOption gq,
+            @Mixin QueryOptions options)
             throws IOException {
-        String text = cypher.equals("-") ? InputFiles.standard() : cypher;
-        var runner = new QueryRunner(session, format);
-        Query.Builder builder = Query.builder(text).parameters(Arguments.values(parameters));
-        graphAddress.at().ifPresent(builder::at);
-        minCommit.ifPresent(builder::minCommit);
-        timeout.ifPresent(seconds -> builder.timeout(Duration.ofMillis((long) (seconds * 1000))));
-        runner.maxRows(maxRows).ifPresent(builder::maxRows);
-        message.ifPresent(builder::message);
-        merge.ifPresent(builder::merge);
-        Query query = builder.id(runner.id()).build();
-        var graph = session.node().graph(graphAddress.graph());
+        Optional<GraphQuery.GqFile> file = gq.file(source);
+        var runner = new QueryRunner(session, options.format());
+        var graph = session.node().graph(address.graph());
+        if (file.isPresent()) {
+            GraphQuery.RunGq run = options.gq(file.get(), name, address, runner);
+            return runner.run(() -> graph.stored().run(run), () -> graph.stored().rows(run));
+        }
+        if (name.isPresent()) {
+            throw UsageErrors.of(
+                    "'%s' follows the query: put all of the Cypher in quotes"
+                            .formatted(name.get()));
+        }
+        Query query =
+                options.cypher(
+                        source.equals("-") ? InputFiles.standard() : source, address, runner);
         return runner.run(() -> graph.query(query), () -> graph.rows(query));
     }
 

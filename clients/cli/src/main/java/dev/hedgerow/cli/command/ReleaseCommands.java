@@ -1,25 +1,72 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.Release;
+import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.GraphClient;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code release show|promote|rollback|follow}. */
+/** The commands {@code release list|show|promote|rollback|follow}. */
 @Command(name = "release", description = "Choose the commit that readers of a branch see")
 public final class ReleaseCommands {
-    private static final String LOCK_TOKEN = "From 'hedgerow lock acquire'";
+    private static final String LOCK_TOKEN = "From 'hedgerow release lock acquire'";
 
     private final Session session;
 
     public ReleaseCommands(Session session) {
         this.session = session;
+    }
+
+    @Command(name = "list", description = "Show how far the readers of each graph are behind")
+    int list(
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "GRAPH[@BRANCH]",
+                            description = "Default: all graphs, the one furthest behind first")
+                    Optional<GraphAddress> view) {
+        Map<String, Freshness> found = new LinkedHashMap<>();
+        view.ifPresentOrElse(
+                address ->
+                        found.put(
+                                address.address(),
+                                session.node()
+                                        .graph(address.graph())
+                                        .release(address.branch())
+                                        .freshness()),
+                () ->
+                        session.node().graphs().all().stream()
+                                .filter(graph -> graph.freshness().isPresent())
+                                .sorted(
+                                        Comparator.comparingLong(
+                                                graph -> -graph.freshness().orElseThrow().lagMs()))
+                                .forEach(graph ->
+                                        found.put(graph.name(), graph.freshness().orElseThrow())));
+        return view.isPresent()
+                ? session.answer(found.values().iterator().next(), _ -> printFreshness(found))
+                : session.answer(found, this::printFreshness);
+    }
+
+    private void printFreshness(Map<String, Freshness> graphs) {
+        Table table = Table.of("GRAPH", "STATE", "VISIBLE", "HEAD", ">BEHIND", ">LAG");
+        graphs.forEach((name, freshness) ->
+                table.row(
+                        name,
+                        freshness.state(),
+                        freshness.visible(),
+                        freshness.head(),
+                        TextFormat.count(freshness.commits()),
+                        TextFormat.duration(Duration.ofMillis(freshness.lagMs()))));
+        session.table(table, "There are no graphs.");
     }
 
     @Command(name = "show", description = "Show the commit that readers see")

@@ -114,7 +114,7 @@ public final class ReviewCommands {
             return 0;
         }
         Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
-        new BranchCommands(session)
+        new MergeCommands(session)
                 .print(preview(review, effect, graph.reviewChanges(id, CHANGES), conflicts));
         printDecisions(conflicts);
         list("The merge changes the checks: ", effect.changedChecks());
@@ -130,7 +130,7 @@ public final class ReviewCommands {
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
-                                && each.conflict().kind().equals(BranchCommands.COLLISION)
+                                && each.conflict().kind().equals(MergeCommands.COLLISION)
                                 && each.conflict().base().commit().isEmpty())) {
             session.print(
                     "Keep the colliding entities of both branches with: hedgerow branch unify %s %s --into %s"

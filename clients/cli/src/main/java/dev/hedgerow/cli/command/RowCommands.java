@@ -359,8 +359,8 @@ public final class RowCommands {
                                 writeResult.replayed() ? " (done before with this key)" : ""));
     }
 
-    @Command(name = "node", description = "Show a node of a graph by its key")
-    int node(
+    @Command(name = "show", description = "Show a node of a graph by its key")
+    int show(
             @Parameters(paramLabel = "GRAPH[@VIEW]") GraphAddress graphAddress,
             @Parameters(paramLabel = "TYPE") String type,
             @Parameters(paramLabel = "KEY") String key) {

@@ -164,7 +164,7 @@ final class DemoFleet implements DemoNodes {
 
     @Override
     public void printSummary() {
-        DemoNodes.printSummary(out, folder, "cell list", List.copyOf(nodes.values()));
+        DemoNodes.printSummary(out, folder, "fleet cell list", List.copyOf(nodes.values()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.client.StoredQueries;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,14 +32,18 @@ public final class StoredCommands {
         this.session = session;
     }
 
-    @Command(name = "add", description = "Add a Cypher query to a branch, or replace it")
+    @Command(
+            name = "add",
+            description = "Add or replace a Cypher query, or all queries of a .gq file")
     int add(
-            @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(index = "0", paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
+            @Parameters(index = "1", paramLabel = "NAME|FILE.gq") String name,
             @Parameters(
+                            index = "2",
+                            arity = "0..1",
                             paramLabel = "CYPHER",
                             description = "The query; - reads it from the standard input")
-                    String cypher,
+                    Optional<String> cypher,
             @Option(
                             names = {"-t", "--type"},
                             paramLabel = "NAME=TYPE",
@@ -56,22 +62,28 @@ public final class StoredCommands {
                             names = "--description",
                             paramLabel = "TEXT",
                             description = "What it does, for people and agents")
-                    Optional<String> description)
+                    Optional<String> description,
+            @Mixin GqOption gq)
             throws IOException {
-        Map<String, String> declared = Arguments.texts(types);
-        Map<String, @Nullable Object> values = Arguments.values(parameters);
-        Arguments.texts(parameters)
-                .forEach((parameter, text) -> {
-                    // a number must not lose digits before its type is known
-                    if (declared.getOrDefault(parameter, "").matches("(String|Decimal|enum).*")) {
-                        values.put(parameter, Arguments.typed(text));
-                    }
-                });
+        Optional<GraphQuery.GqFile> file = gq.file(name);
+        if (file.isPresent()) {
+            if (cypher.isPresent()
+                    || types != null
+                    || parameters != null
+                    || mutation
+                    || description.isPresent()) {
+                throw UsageErrors.of("A .gq file declares its queries itself: give only --edition");
+            }
+            return add(address, file.get());
+        }
+        String text =
+                cypher.orElseThrow(
+                        () -> UsageErrors.of("Give the Cypher of the query after its name"));
         var query =
                 new GraphQuery.SaveGraphQuery(
-                        cypher.equals("-") ? InputFiles.standard() : cypher,
-                        Optional.of(values),
-                        Optional.of(declared),
+                        text.equals("-") ? InputFiles.standard() : text,
+                        Optional.of(defaults(parameters, Arguments.texts(types))),
+                        Optional.of(Arguments.texts(types)),
                         Optional.of(mutation ? "mutation" : "saved"),
                         description);
         return printCommit(
@@ -79,6 +91,29 @@ public final class StoredCommands {
                 "Saved " + name,
                 address,
                 stored(address).save(address.branch(), name, query));
+    }
+
+    private int add(GraphAddress address, GraphQuery.GqFile file) {
+        GraphQuery.GraphQueries saved = stored(address).save(address.branch(), file);
+        int count = saved.queries().size();
+        return printCommit(
+                session,
+                "Saved %d %s".formatted(count, count == 1 ? "query" : "queries"),
+                address,
+                saved);
+    }
+
+    private static Map<String, @Nullable Object> defaults(
+            @Nullable List<String> parameters, Map<String, String> types) {
+        Map<String, @Nullable Object> values = Arguments.values(parameters);
+        Arguments.texts(parameters)
+                .forEach((parameter, text) -> {
+                    // a number must not lose digits before its type is known
+                    if (types.getOrDefault(parameter, "").matches("(String|Decimal|enum).*")) {
+                        values.put(parameter, Arguments.typed(text));
+                    }
+                });
+        return values;
     }
 
     @Command(name = "list", description = "List the stored queries with their parameters")

@@ -3,7 +3,9 @@ package dev.hedgerow.cli.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,21 +20,23 @@ public final class HelpLayout {
     /** Every top-level command: one that is missing here does not exist. */
     public static final List<Section> SECTIONS =
             List.of(
-                    new Section("Getting started", "demo up import status use help version"),
-                    new Section("Graphs and data", "graph schema load mutate update export erase"),
                     new Section(
-                            "Queries",
-                            "query stored gq shell search analyze find node queries warm"),
+                            "Getting started",
+                            "demo up import status use help",
+                            "version completion"),
+                    new Section(
+                            "Graphs and data", "graph schema load export", "mutate update erase"),
+                    new Section(
+                            "Queries", "query shell search show", "find stored analyze queries"),
                     new Section(
                             "Versions",
-                            "branch tag review check release freshness log diff history revert cherry-pick"),
-                    new Section("Automation", "source schedule webhook lock"),
-                    new Section("Agents and access", "mcp token"),
-                    new Section("DynamoDB API", "table key"),
+                            "branch merge tag log diff revert cherry-pick review",
+                            "check release history"),
+                    new Section("Automation", "", "source schedule webhook"),
+                    new Section("Agents and access", "mcp token", ""),
+                    new Section("DynamoDB API", "", "table"),
                     new Section(
-                            "Servers",
-                            "doctor config backup cluster operation instance volume placement cell fleet tier tenant"),
-                    new Section("Shell", "completion"));
+                            "Servers", "", "doctor config backup operation cluster fleet tenant"));
 
     private static final String FIRST_STEPS =
             """
@@ -46,13 +50,27 @@ public final class HelpLayout {
             A server is a running Hedgerow process; messages and documents also call it a (cluster) node.
             In this help, a node is always a vertex of a graph.
 
-            'hedgerow help COMMAND' explains a command. 'hedgerow help PAGE' prints a page of the documentation:
+            'hedgerow help --all' lists all commands, and 'hedgerow help COMMAND' explains one.
+            'hedgerow help PAGE' prints a page of the documentation:
             """;
 
-    /** A heading of the overview with its commands. */
-    public record Section(String title, List<String> commands) {
-        Section(String title, String commands) {
-            this(title, List.of(commands.split(" ", -1)));
+    /**
+     * A heading of the overview with its commands.
+     *
+     * @param others those that only {@code help --all} lists
+     */
+    public record Section(String title, List<String> everyday, List<String> others) {
+        Section(String title, String everyday, String others) {
+            this(title, words(everyday), words(others));
+        }
+
+        private static List<String> words(String text) {
+            return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+        }
+
+        /** All commands, the everyday ones first. */
+        public List<String> commands() {
+            return Stream.concat(everyday.stream(), others.stream()).toList();
         }
     }
 
@@ -70,8 +88,18 @@ public final class HelpLayout {
     /** Applies the layout to the root and to the subcommands that it has now. */
     public static void install(CommandLine root) {
         var sections = root.getHelpSectionMap();
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::overview);
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                help -> overview(help, Section::everyday));
         root.getSubcommands().values().forEach(HelpLayout::installBelowRoot);
+    }
+
+    /** Makes the overview of the root list every command, not only the everyday ones. */
+    public static void listAll(CommandLine root) {
+        root.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        help -> overview(help, Section::commands));
     }
 
     private static void installBelowRoot(CommandLine command) {
@@ -115,11 +143,14 @@ public final class HelpLayout {
         return String.join(" ", words) + System.lineSeparator();
     }
 
-    private static String overview(Help help) {
+    private static String overview(Help help, Function<Section, List<String>> listed) {
         var text = new StringBuilder();
         for (Section section : SECTIONS) {
-            text.append("%n%s:%n".formatted(section.title()));
-            for (String name : section.commands()) {
+            List<String> names = listed.apply(section);
+            if (!names.isEmpty()) {
+                text.append("%n%s:%n".formatted(section.title()));
+            }
+            for (String name : names) {
                 CommandLine command =
                         Objects.requireNonNull(help.commandSpec().subcommands().get(name), name);
                 String summary = command.getCommandSpec().usageMessage().description()[0];

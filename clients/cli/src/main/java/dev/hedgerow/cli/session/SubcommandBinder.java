@@ -3,7 +3,7 @@ package dev.hedgerow.cli.session;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Collection;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -33,22 +33,29 @@ public final class SubcommandBinder {
      * Adds a top-level command. If the holder's class has this name, its annotated methods are the
      * subcommands; otherwise its method of this name is the command.
      */
-    public void add(CommandLine root, String name, Object holder) {
-        Command noun = holder.getClass().getAnnotation(Command.class);
-        List<Method> methods = CommandLine.getCommandMethods(holder.getClass(), null);
-        if (noun.name().equals(name)) {
-            CommandSpec spec = withHelp(CommandSpec.create());
-            spec.usageMessage().description(noun.description());
-            methods.forEach(method -> spec.addSubcommand(nameOf(method), bound(holder, method)));
-            root.addSubcommand(name, spec);
+    public CommandLine add(CommandLine root, String name, Object holder) {
+        if (holder.getClass().getAnnotation(Command.class).name().equals(name)) {
+            addGroup(root, holder);
         } else {
             Method method =
-                    methods.stream()
+                    CommandLine.getCommandMethods(holder.getClass(), null).stream()
                             .filter(each -> nameOf(each).equals(name))
                             .findFirst()
                             .orElseThrow();
             root.addSubcommand(name, bound(holder, method));
         }
+        return Objects.requireNonNull(root.getSubcommands().get(name));
+    }
+
+    /** Adds the command that the holder's class names, with its methods as subcommands. */
+    public void addGroup(CommandLine parent, Object holder) {
+        Command noun = holder.getClass().getAnnotation(Command.class);
+        CommandSpec spec = withHelp(CommandSpec.create());
+        spec.usageMessage().description(noun.description());
+        for (Method method : CommandLine.getCommandMethods(holder.getClass(), null)) {
+            spec.addSubcommand(nameOf(method), bound(holder, method));
+        }
+        parent.addSubcommand(noun.name(), spec);
     }
 
     private static String nameOf(Method method) {

@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The transaction that ends a merge or a restore, in memory or in bulk: its preconditions, its log
+ * The transaction that ends a merge or a revert, in memory or in bulk: its preconditions, its log
  * entry and its idempotency receipt.
  */
 final class MergeCommit {

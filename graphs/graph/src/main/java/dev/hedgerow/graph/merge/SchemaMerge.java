@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Finds the schema that a branch has after a merge, restore, revert or cherry-pick. */
+/** Finds the schema that a branch has after a merge, revert or cherry-pick. */
 final class SchemaMerge {
     private SchemaMerge() {}
 
@@ -86,18 +86,18 @@ final class SchemaMerge {
         }
     }
 
-    /** The schema after a restore: the present one if it has only grown, else the earlier one. */
-    static Result restored(
+    /** The schema after a revert: the present one if it has only grown, else the earlier one. */
+    static Result reverted(
             Reader reader, GraphContext graphContext, BranchRecord branch, int earlier) {
         RowMapper present = graphContext.rows(branch.schemaVersion());
         Schema then = graphContext.rows(earlier).schema();
         if (hasOnlyGrown(then, present.schema())) {
             return new Result(present.schema(), present, false, List.of());
         }
-        Schema restored = Schemas.restored(then, present.schema(), graphContext.versions(reader));
-        checkNotErased(reader, graphContext, present.schema(), restored);
+        Schema reverted = Schemas.reverted(then, present.schema(), graphContext.versions(reader));
+        checkNotErased(reader, graphContext, present.schema(), reverted);
         return new Result(
-                present.schema(), new RowMapper(restored), true, List.of(branch.schemaVersion()));
+                present.schema(), new RowMapper(reverted), true, List.of(branch.schemaVersion()));
     }
 
     /**
@@ -195,7 +195,7 @@ final class SchemaMerge {
             // the entries of rules that come back are gone, so these get new numbers
             Schema result =
                     request.source() == MergeRequest.Source.REVERT
-                            ? Schemas.restored(merged, target, graphContext.versions(reader))
+                            ? Schemas.reverted(merged, target, graphContext.versions(reader))
                             : merged;
             checkNotErased(reader, graphContext, target, result);
             checkStored(result);

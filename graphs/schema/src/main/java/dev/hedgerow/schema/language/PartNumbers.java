@@ -69,13 +69,13 @@ public final class PartNumbers {
                 type.annotations());
     }
 
-    /** See {@link dev.hedgerow.schema.Schemas#restored}. */
-    public static Schema restored(Schema earlier, Schema current, List<Schema> versions) {
+    /** See {@link dev.hedgerow.schema.Schemas#reverted}. */
+    public static Schema reverted(Schema earlier, Schema current, List<Schema> versions) {
         return reshaped(
                 earlier,
                 versions.stream().mapToInt(Schema::version).max().orElseThrow() + 1,
                 versions.stream().mapToInt(Schema::nextNumber).max().orElseThrow(),
-                type -> restored(type, current, versions));
+                type -> reverted(type, current, versions));
     }
 
     /**
@@ -125,7 +125,7 @@ public final class PartNumbers {
                         .toList());
     }
 
-    private static RowDefinition restored(EntityType type, Schema current, List<Schema> versions) {
+    private static RowDefinition reverted(EntityType type, Schema current, List<Schema> versions) {
         RowDefinition.NextNumbers next = next(type, versions);
         List<Constraint> maintained =
                 current.find(type.number()).map(EntityType::constraints).orElse(List.of());

@@ -387,7 +387,7 @@ public final class ConfigurationReader {
                             value(NodeOption.UNSIGNED).place(),
                             "%s can be reached from other machines, and every caller would have all permissions"
                                     .formatted(bind),
-                            "leave it out and make keys with 'hedgerow key create', or bind"
+                            "leave it out and make keys with 'hedgerow table key create', or bind"
                                     + " 127.0.0.1"));
         }
         return off

@@ -67,7 +67,7 @@ public enum NodeOption {
             "cell-token",
             "none",
             "a token",
-            "Makes a new node the first one of a [cell](fleet.md). `hedgerow cell create` prints the token. Later starts do not need it."),
+            "Makes a new node the first one of a [cell](fleet.md). `hedgerow fleet cell create` prints the token. Later starts do not need it."),
     RESTORE_AS(
             "restore-as",
             "none",

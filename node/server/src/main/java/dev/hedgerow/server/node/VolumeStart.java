@@ -56,7 +56,8 @@ public final class VolumeStart {
         report.accept("the instance %s waits for a volume".formatted(host.id()));
         if (host.wantsEmptyVolume()) {
             report.accept(
-                    "give it one with: hedgerow volume create %s --size GIB".formatted(host.id()));
+                    "give it one with: hedgerow fleet volume create %s --size GIB"
+                            .formatted(host.id()));
         }
         VolumeHost.Mount mount = host.await();
         // the token is that of the machine's first volume

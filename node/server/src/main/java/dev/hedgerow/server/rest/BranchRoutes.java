@@ -3,7 +3,7 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.ChangeBranch;
 import dev.hedgerow.api.History.CreateBranch;
-import dev.hedgerow.api.History.Restore;
+import dev.hedgerow.api.History.RevertTo;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;
@@ -39,7 +39,7 @@ final class BranchRoutes {
                 Route.post("/v1/graphs/{graph}/tags", this::createTag),
                 Route.delete("/v1/graphs/{graph}/tags/{tag}", this::deleteTag),
                 Route.get("/v1/graphs/{graph}/commits", this::commits),
-                Route.post("/v1/graphs/{graph}/restore", this::restore));
+                Route.post("/v1/graphs/{graph}/revert-to", this::revertTo));
     }
 
     private BranchUseCases branches() {
@@ -207,12 +207,12 @@ final class BranchRoutes {
                         next));
     }
 
-    private Reply restore(Call call) {
+    private Reply revertTo(Call call) {
         Principal principal = restContext.caller(call.allowQueryParameters());
-        Restore body = call.body(Restore.class);
+        RevertTo body = call.body(RevertTo.class);
         String graph = RestContext.graph(call);
-        var restore =
-                new BranchUseCases.Restore(
+        var revert =
+                new BranchUseCases.RevertTo(
                         RestContext.branch(body.on()),
                         body.at(),
                         body.ifHead().map(GraphUseCases::commit),
@@ -220,11 +220,11 @@ final class BranchRoutes {
                         call.key());
         if (body.preview().orElse(false)) {
             return Reply.ok(
-                    RowViews.previewed(branches().previewRestore(principal, graph, restore)));
+                    RowViews.previewed(branches().previewRevertTo(principal, graph, revert)));
         }
         return MergeRoutes.written(
                 call,
                 progress ->
-                        RowViews.written(branches().restore(principal, graph, restore, progress)));
+                        RowViews.written(branches().revertTo(principal, graph, revert, progress)));
     }
 }

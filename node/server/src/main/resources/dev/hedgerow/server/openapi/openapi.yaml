@@ -377,23 +377,23 @@ paths:
       responses:
         "200": {description: The commits, content: {application/json: {schema: {$ref: "#/components/schemas/CommitPage"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/restore:
+  /v1/graphs/{graph}/revert-to:
     parameters: [{$ref: "#/components/parameters/graph"}]
     post:
       tags: [graphs]
-      operationId: restoreBranch
+      operationId: revertTo
       description: |
-        Restores the nodes and edges that a branch had at a commit or time, as one new commit. Later commits stay in the
+        Reverts a branch to the nodes and edges that it had at a commit or time, as one new commit. Later commits stay in the
         history, and the branch keeps its schema: properties that were added since then get their default. During a large
-        restore, other writers of the branch are refused with `locked`.
+        revert, other writers of the branch are refused with `locked`.
       parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Restore"}}}}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RevertTo"}}}}
       responses:
         "200":
           description: |
             The new commit, or the head if no row differs. With `Accept: text/event-stream` the response is a stream of
             `progress` events. It ends with one event `written` or `problem`. If the client disconnects during a large
-            restore, it is cancelled and nothing is written.
+            revert, it is cancelled and nothing is written.
           content:
             application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
             text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
@@ -3439,17 +3439,6 @@ components:
         take: {type: string, enum: [ours, theirs, base]}
         value: {description: "A value, instead of `take`"}
       additionalProperties: false
-    Restore:
-      description: "A request to restore a branch."
-      type: object
-      required: [at]
-      properties:
-        at: {type: string, examples: ["2026-01-31T12:00:00Z"], description: "A commit or tag in the history of the branch, or a time"}
-        "on": {type: string, description: "The branch to restore. Default: `main`."}
-        ifHead: {type: string, description: "The restore is refused if the branch has another head"}
-        message: {type: string, maxLength: 4096}
-        preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
-      additionalProperties: false
     RestoreBackup:
       description: "A request to create a graph from a backup."
       type: object
@@ -3471,6 +3460,17 @@ components:
       required: [message]
       properties:
         message: {type: string, maxLength: 2000, description: "What the author should change"}
+      additionalProperties: false
+    RevertTo:
+      description: "A request to revert a branch to an earlier state."
+      type: object
+      required: [at]
+      properties:
+        at: {type: string, examples: ["2026-01-31T12:00:00Z"], description: "A commit or tag in the history of the branch, or a time"}
+        "on": {type: string, description: "The branch to revert. Default: `main`."}
+        ifHead: {type: string, description: "The revert is refused if the branch has another head"}
+        message: {type: string, maxLength: 4096}
+        preview: {type: boolean, description: "Whether to write nothing and list the first 1,000 changes"}
       additionalProperties: false
     Review:
       description: "A request to merge a branch, which waits for a caller who may."
@@ -4111,4 +4111,4 @@ components:
         preview: {type: boolean, description: "Whether this is a preview. `commit` is then the head."}
         diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them"}
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
-        schema: {type: array, items: {type: string}, description: "For the preview of a restore, what changes in the schema"}
+        schema: {type: array, items: {type: string}, description: "For the preview of a revert, what changes in the schema"}

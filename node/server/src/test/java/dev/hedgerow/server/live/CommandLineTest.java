@@ -180,8 +180,8 @@ final class CommandLineTest {
                 tag list g => v1.*%second.*tagged
                 graph fork g@v1 forked
                 query forked `MATCH (t) RETURN t.people ORDER BY t.code` --max-rows 1 --timeout 30 --format csv => ^t.people\\s+1\\s
-                graph restore g --at v1 --if-head %second => exit \\d
-                graph restore g --at v1 --if-head %third --message back
+                revert g --to v1 --if-head %second => exit \\d
+                revert g --to v1 --if-head %third --message back
                 tag delete g v1
                 graph dump g %dir/g.dump
                 graph load-dump loaded %dir/g.dump
@@ -190,7 +190,7 @@ final class CommandLineTest {
                 graph retention renamed 30 => 30
                 graph compact renamed
                 graph wake renamed
-                warm renamed --no-wait
+                graph warm renamed --no-wait
                 graph delete renamed --yes
                 graph list --deleted => renamed
                 graph undelete renamed --as again => again
@@ -203,9 +203,9 @@ final class CommandLineTest {
                 operation retry %op => exit \\d
                 operation start g warm --runs-after %op => op_
                 operation list --graph g --limit 1 => op_
-                backup graph g
+                backup create --graph g
                 backup list g => g
-                backup restore-graph g --as restored => restored
+                backup restore --graph g --as restored => restored
                 graph create loose --tier standard
                 query loose `CREATE (:P {id: 1})-[:R]->(:P {id: 2})`
                 query loose `CREATE FULLTEXT INDEX words FOR (p:P) ON EACH [p.text]`
@@ -239,7 +239,7 @@ final class CommandLineTest {
                 revert b %picked --resolve Town[A].people=theirs --message undone
                 query b `MATCH (t) RETURN t.people` --format csv => \\n1
                 cherry-pick b %two --take theirs
-                branch merge b dev --into stage --message staged
+                merge b dev --into stage --message staged
                 log b@stage => staged
                 check add b small `MATCH (t:Town) WHERE t.people > $max RETURN t.code` --parameter max=9
                 check add b total `MATCH (t:Town) RETURN count(t)` --watch
@@ -255,16 +255,16 @@ final class CommandLineTest {
                 stored add b put `CREATE (:Town {code: $code})` --mutation --parameter code=Z
                 stored run b put --defined-at main --message stored --max-rows 1 --timeout 30 --wait
                 stored delete b put
-                gq run b %dir/b.gq add --edition 2 -p c=Y --message added --max-rows 1 --timeout 30 --wait
+                query b %dir/b.gq add --edition 2 -p c=Y --message added --max-rows 1 --timeout 30 --wait
                 log b => added.*stored
-                lock acquire b ann -o json => "token" ?: ?"?(?<lock>[\\w-]+)
-                lock show b => ann
+                release lock acquire b ann -o json => "token" ?: ?"?(?<lock>[\\w-]+)
+                release lock show b => ann
                 release promote b --commit %first --lock-token %lock --reason old
                 release show b => %first
                 release promote b --lock-token %lock
                 release rollback b --lock-token %lock => %first
                 release follow b --lock-token %lock
-                lock break b
+                release lock break b
                 branch protect b stage --allow-self-merge
                 graph create twins
                 branch create twins dev
@@ -298,9 +298,9 @@ final class CommandLineTest {
                 token list => robin
                 token self => administer
                 token revoke %token
-                key create app -o json => "id" ?: ?"(?<key>\\w+)
-                key list => app
-                key revoke %key
+                table key create app -o json => "id" ?: ?"(?<key>\\w+)
+                table key list => app
+                table key revoke %key
                 table put things `{"id": {"S": "a"}, "n": {"N": "1"}}`
                 table describe things => things
                 table scan things --limit 1 --filter `#n = :n` --names `{"#n": "n"}` --values `{":n": {"N": "1"}}` => \\ba\\b
@@ -311,14 +311,14 @@ final class CommandLineTest {
                 source migrate hives
                 webhook test none => exit 3
                 queries --cancel none => exit 3
-                backup cell
-                tier list
+                backup create --cell
+                fleet tier list
                 tenant create acme
                 tenant list => acme
                 tenant token acme => hg_
-                placement explain some --cell control --tier standard
-                cell list
-                cell graphs control
+                fleet placement explain some --cell control --tier standard
+                fleet cell list
+                fleet cell graphs control
                 fleet reconcile --apply
                 """);
     }

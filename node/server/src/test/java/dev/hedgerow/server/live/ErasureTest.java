@@ -317,7 +317,7 @@ final class ErasureTest {
                                     .get("rows"))
                     .hasToString("[[\"a\",null,null,true]]");
             assertThat(ok(server.get(GRAPH + "/export?at=" + first)).body()).doesNotContain(VALUE);
-            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).status())
+            assertThat(server.post(GRAPH + "/revert-to", Map.of("at", first)).status())
                     .as("every new commit satisfies its schema")
                     .isBetween(400, 499);
         }
@@ -491,7 +491,7 @@ final class ErasureTest {
                             .get("erasure")
                             .asString());
 
-            assertThat(server.post(GRAPH + "/restore", Map.of("at", first)).body())
+            assertThat(server.post(GRAPH + "/revert-to", Map.of("at", first)).body())
                     .contains("P.ssn, which is required and was erased");
         }
     }

@@ -96,7 +96,7 @@ class HistoryTest {
                         Map.of("from", "main", "into", "v1"),
                         "/revert",
                         Map.of("commit", commit, "on", "v1"),
-                        "/restore",
+                        "/revert-to",
                         Map.of("at", commit, "on", "v1"),
                         "/release",
                         Map.of("action", "promote", "branch", "v1"),

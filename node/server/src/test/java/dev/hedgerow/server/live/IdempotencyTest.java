@@ -391,8 +391,8 @@ class IdempotencyTest {
         String head = server.get(towns + "/commits").json().at("/commits/0/commit").asString();
         put(
                 writes,
-                graph + "/restore",
-                towns + "/restore",
+                graph + "/revert-to",
+                towns + "/revert-to",
                 Map.of("at", head),
                 Map.of("at", head, "message", "other"));
     }

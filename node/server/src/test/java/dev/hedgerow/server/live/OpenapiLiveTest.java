@@ -249,7 +249,7 @@ class OpenapiLiveTest {
             var town = Map.of("type", "Town", "limit", 1);
             recorded("find", server.post("/v1/graphs/tour/find", town));
             var restore = Map.of("at", written.text("commit"), "preview", true);
-            recorded("restoreBranch", server.post("/v1/graphs/tour/restore", restore));
+            recorded("revertTo", server.post("/v1/graphs/tour/revert-to", restore));
             history(written.text("commit"));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Road")));
             recorded("find", server.post("/v1/graphs/tour/find", Map.of("type", "Raod")));

@@ -59,7 +59,7 @@ final class Requests {
         bodies.put(graph + "/gq/run", Map.of("file", GQ));
         bodies.put(graph + "/gq/store", GQ);
         bodies.put(graph + "/compare", Map.of("to", "agent/one"));
-        bodies.put(graph + "/restore", Map.of("at", "2100-01-01", "on", "agent/one"));
+        bodies.put(graph + "/revert-to", Map.of("at", "2100-01-01", "on", "agent/one"));
         bodies.put(graph + "/tags", Map.of("name", "agent/tagged"));
         for (String pick :
                 List.of("/revert", "/revert/preview", "/cherry-pick", "/cherry-pick/preview")) {

@@ -415,7 +415,7 @@ class ReviewTest {
         assertThat(server.post(TOWNS + "/merge", merge).status()).isEqualTo(200);
         assertThat(server.get(TOWNS + "/queries").json().at("/queries/1/kind").asString())
                 .isEqualTo("saved");
-        assertThat(server.post(TOWNS + "/restore", Map.of("at", before)).status()).isEqualTo(200);
+        assertThat(server.post(TOWNS + "/revert-to", Map.of("at", before)).status()).isEqualTo(200);
         assertThat(server.get(TOWNS + "/queries").json().at("/queries/1/cypher").asString())
                 .isEqualTo(ALL);
 

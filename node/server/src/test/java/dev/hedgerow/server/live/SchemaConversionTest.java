@@ -138,7 +138,7 @@ class SchemaConversionTest {
         apply("r", "main", SCHEMA.replace("note: String?", ""));
 
         assertThat(
-                        server.post("/v1/graphs/r/restore", Map.of("at", before, "preview", true))
+                        server.post("/v1/graphs/r/revert-to", Map.of("at", before, "preview", true))
                                 .json()
                                 .get("schema")
                                 .toString())

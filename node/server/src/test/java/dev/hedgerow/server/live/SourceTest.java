@@ -93,7 +93,7 @@ class SourceTest {
                                         graph.path("/load?mode=sync"),
                                         "{\"type\": \"Item\", \"data\": {\"id\": 1, \"n\": 11}}\n"),
                                 server.post(graph.path("/merge"), Map.of("from", "what-if")),
-                                server.post(graph.path("/restore"), Map.of("at", first)),
+                                server.post(graph.path("/revert-to"), Map.of("at", first)),
                                 graph.tryEditSchema(" n: I64", " n: String"),
                                 graph.tryEditSchema("node Item", "node Other")))
                 .allSatisfy(answer -> assertThat(answer.body()).contains("belongs to the source"));

@@ -84,7 +84,7 @@ class ConfigurationTest {
             assertThat(refused.violations())
                     .singleElement()
                     .asString()
-                    .contains("--unsigned", bind, "hedgerow key create");
+                    .contains("--unsigned", bind, "hedgerow table key create");
         }
         var alone = catchThrowableOfType(HedgerowException.class, () -> read("--unsigned"));
         assertThat(alone.violations())

@@ -16,7 +16,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 
 /**
- * Operation that backfills the indexes which a merge or restore has brought, or a new branch has
+ * Operation that backfills the indexes which a merge or revert has brought, or a new branch has
  * inherited.
  */
 public final class FillIndexes implements OperationType<FillIndexes.Request>, Branch.Backfills {

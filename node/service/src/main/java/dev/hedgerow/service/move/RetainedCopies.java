@@ -74,7 +74,7 @@ public final class RetainedCopies {
         if (reported.add(row.root())) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Cell {0} has lost the graphs {1}. This cell keeps their state before the move until it is in archive-location, for ''hedgerow backup restore-graph''",
+                    "Cell {0} has lost the graphs {1}. This cell keeps their state before the move until it is in archive-location, for ''hedgerow backup restore --graph''",
                     row.peer(),
                     row.graphs());
         }

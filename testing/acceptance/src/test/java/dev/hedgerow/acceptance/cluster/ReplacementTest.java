@@ -183,8 +183,8 @@ final class ReplacementTest {
         String spareId = begin(node("spare", "--on-volume"), "spare");
         old.kill();
         assertThatThrownBy(node("old")::start).hasMessageContaining("add --on-volume");
-        assertThat(run("instance", "list", "--provider"))
-                .contains("hedgerow instance replace " + oldId);
+        assertThat(run("fleet", "instance", "list", "--provider"))
+                .contains("hedgerow fleet instance replace " + oldId);
         Operation failed;
         try (var _ = FolderLock.take(Path.of(volume().handle()))) {
             failed = ended(replace(oldId));
@@ -201,7 +201,7 @@ final class ReplacementTest {
         run("graph", "hibernate", "idle");
         run("graph", "delete", "deleted", "--yes");
         String again = begin(old, "spare");
-        String output = run("instance", "replace", spareId, "--with", again);
+        String output = run("fleet", "instance", "replace", spareId, "--with", again);
 
         assertThat(output).contains("2 graphs").doesNotContain("not placed");
         assertThat(volume().epoch()).isEqualTo(3);
@@ -213,16 +213,16 @@ final class ReplacementTest {
     void volumeGrowsAndGraphsThatItsSnapshotLacksAreReported() throws Exception {
         String id = volume().id();
         assertThat(client.fleet().cells().getLast().freeBytes()).isLessThanOrEqualTo(1L << 30);
-        run("volume", "grow", id, "--size", "3");
+        run("fleet", "volume", "grow", id, "--size", "3");
         Programs.await(() -> client.fleet().cells().getLast().freeBytes() > 1L << 30);
         assertThatThrownBy(() -> client.machines().grow(id, 2)).hasMessageContaining("can be 3 to");
         assertThatThrownBy(() -> client.machines().snapshot(id, "../x"))
                 .hasMessageContaining("not the name");
         run("graph", "create", "purged", "--cell", "east");
-        run("volume", "snapshot", id, "monday");
+        run("fleet", "volume", "snapshot", id, "monday");
         assertThat(run("graph", "delete", "purged", "--purge", "--yes"))
                 .contains("the snapshot monday");
-        assertThat(run("volume", "list", "--provider")).contains("monday", "east");
+        assertThat(run("fleet", "volume", "list", "--provider")).contains("monday", "east");
         run("graph", "create", "later", "--cell", "east");
 
         old.kill();
@@ -241,7 +241,7 @@ final class ReplacementTest {
                 .contains("lacks 1: [later]");
         assertThat(alerts.take()).contains("\"failed\":\"1\"");
         assertServed();
-        run("volume", "snapshot", id, "monday", "--delete");
+        run("fleet", "volume", "snapshot", id, "monday", "--delete");
         assertThat(volume().snapshots()).isEmpty();
     }
 

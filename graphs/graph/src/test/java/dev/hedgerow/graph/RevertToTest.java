@@ -34,14 +34,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores of earlier states, in one transaction and as bulk loads. */
-class RestoreTest {
+/** Reverts to earlier states, in one transaction and as bulk loads. */
+class RevertToTest {
     private static final int NAMES = 9;
 
     @TempDir private Path folder;
     private final long seed = Seeds.next();
 
-    /** Limits with which every restore is a bulk load. */
+    /** Limits with which every revert is a bulk load. */
     private TestGraph large(StoreKind kind) {
         return new TestGraph(
                 kind,
@@ -50,27 +50,27 @@ class RestoreTest {
                 new LoadRequest.Limits(folder, -1, 2_000));
     }
 
-    private static MergeRequest.Restore to(String branch, CommitTimestamp commit) {
-        return MergeRequest.Restore.of(branch, new ViewAddress.AtCommit(commit), "ann");
+    private static MergeRequest.RevertTo to(String branch, CommitTimestamp commit) {
+        return MergeRequest.RevertTo.of(branch, new ViewAddress.AtCommit(commit), "ann");
     }
 
-    private static Committed restore(TestGraph test, MergeRequest.Restore request) {
-        return test.graph.restore(request, _ -> {}).orThrow();
+    private static Committed revertTo(TestGraph test, MergeRequest.RevertTo request) {
+        return test.graph.revertTo(request, _ -> {}).orThrow();
     }
 
     @EveryStore
-    void restoredBranchEqualsARandomEarlierCommit(StoreKind kind) {
+    void revertedBranchEqualsARandomEarlierCommit(StoreKind kind) {
         try (var small = new TestGraph(kind, folder.resolve("small"));
                 var large = large(kind)) {
             for (TestGraph test : List.of(small, large)) {
-                restoreOften(test, new Random(seed));
+                revertOften(test, new Random(seed));
             }
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + " on " + kind, e);
         }
     }
 
-    private static void restoreOften(TestGraph test, Random random) {
+    private static void revertOften(TestGraph test, Random random) {
         var commits = new ArrayList<>(List.of(test.graph.head(Branch.MAIN)));
         for (int round = 0; round < 25; round++) {
             for (int i = 0; i < 6; i++) {
@@ -89,8 +89,8 @@ class RestoreTest {
             }
 
             CommitTimestamp target = pick(commits, random);
-            LoadRequest.Preview preview = test.graph.previewRestore(to(Branch.MAIN, target));
-            Committed committed = restore(test, to(Branch.MAIN, target));
+            LoadRequest.Preview preview = test.graph.previewRevertTo(to(Branch.MAIN, target));
+            Committed committed = revertTo(test, to(Branch.MAIN, target));
 
             assertThat(committed.counts()).isEqualTo(preview.counts());
             assertThat(test.graph.head(Branch.MAIN)).isEqualTo(committed.commit());
@@ -98,7 +98,7 @@ class RestoreTest {
             commits.add(committed.commit());
 
             CommitTimestamp earlier = pick(onBranch, random);
-            restore(test, to(dev, earlier));
+            revertTo(test, to(dev, earlier));
             assertThat(test.state(dev)).isEqualTo(test.state(new ViewAddress.AtCommit(earlier)));
             assertThat(counts(test, new ViewAddress.Head(dev)))
                     .isEqualTo(counts(test, new ViewAddress.AtCommit(earlier)));
@@ -189,11 +189,11 @@ class RestoreTest {
                 assertThat(before).hasSize(4);
                 test.commit(test.noPerson("ann"));
 
-                LoadRequest.Preview preview = test.graph.previewRestore(to(Branch.MAIN, good));
-                Committed restored = restore(test, to(Branch.MAIN, good));
+                LoadRequest.Preview preview = test.graph.previewRevertTo(to(Branch.MAIN, good));
+                Committed reverted = revertTo(test, to(Branch.MAIN, good));
 
                 assertThat(test.state(Branch.MAIN)).isEqualTo(before);
-                assertThat(restored.counts())
+                assertThat(reverted.counts())
                         .isEqualTo(preview.counts())
                         .isEqualTo(
                                 TestGraph.counts(
@@ -202,26 +202,26 @@ class RestoreTest {
                                         "Wrote",
                                         TestGraph.of(2, 0, 0)));
                 assertThat(preview.changes()).hasSize(3);
-                assertThat(restore(test, to(Branch.MAIN, good)).counts()).isEqualTo(Counts.NONE);
+                assertThat(revertTo(test, to(Branch.MAIN, good)).counts()).isEqualTo(Counts.NONE);
                 assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 1).getFirst().message())
-                        .isEqualTo("restore " + good);
+                        .isEqualTo("revert to " + good);
             }
         }
     }
 
     @EveryStore
-    void restoreUndoesACommitThatOvertakesIt(StoreKind kind) {
+    void revertUndoesACommitThatOvertakesIt(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             CommitTimestamp good = test.commit(test.person("ann")).commit();
             test.commit(test.person("bob"));
             test.store.beforeNextCommit(() -> test.commit(test.person("late")));
-            restore(test, to(Branch.MAIN, good));
+            revertTo(test, to(Branch.MAIN, good));
             assertThat(test.state(Branch.MAIN).keySet()).containsExactly("Person[ann]");
         }
     }
 
     @EveryStore
-    void restoreKeepsTheSchemaAndFillsNewProperties(StoreKind kind) {
+    void revertKeepsTheSchemaAndFillsNewProperties(StoreKind kind) {
         try (var test = new TestGraph(kind, folder)) {
             CommitTimestamp good = test.commit(test.person("ann", "age", 3)).commit();
             String wider =
@@ -235,7 +235,7 @@ class RestoreTest {
                     test.node(RowOperation.DEFAULT, "Cat", "name", "tom"),
                     test.edge(RowOperation.DEFAULT, "Has", "ann", "tom"));
 
-            restore(test, to(Branch.MAIN, good));
+            revertTo(test, to(Branch.MAIN, good));
 
             assertThat(test.state(Branch.MAIN))
                     .containsExactly(
@@ -245,7 +245,7 @@ class RestoreTest {
     }
 
     @EveryStore
-    void largeRestoreCanBeCancelledAndIsOneCommit(StoreKind kind) {
+    void largeRevertCanBeCancelledAndIsOneCommit(StoreKind kind) {
         try (var test = large(kind)) {
             CommitTimestamp good = test.commit(test.person("hub")).commit();
             var rows = new ArrayList<Row>();
@@ -259,36 +259,36 @@ class RestoreTest {
                     _ -> {
                         throw HedgerowException.of(Failure.CANCELLED);
                     };
-            assertThatThrownBy(() -> test.graph.restore(to(Branch.MAIN, good), cancel))
+            assertThatThrownBy(() -> test.graph.revertTo(to(Branch.MAIN, good), cancel))
                     .isInstanceOf(HedgerowException.class);
             assertThat(test.graph.head(Branch.MAIN)).isEqualTo(loaded.commit());
 
-            restore(test, to(Branch.MAIN, good));
+            revertTo(test, to(Branch.MAIN, good));
             assertThat(test.state(Branch.MAIN)).hasSize(1);
-            restore(test, to(Branch.MAIN, loaded.commit()));
+            revertTo(test, to(Branch.MAIN, loaded.commit()));
             assertThat(test.state(Branch.MAIN)).hasSize(21_001);
             assertThat(test.graph.log(Branch.MAIN, Optional.empty(), 9)).hasSize(5);
         }
     }
 
     @Test
-    void restoreChecksHeadHistoryAndKey() {
+    void revertChecksHeadHistoryAndKey() {
         try (var test = new TestGraph(StoreKind.MEMORY, folder)) {
             CommitTimestamp good = test.commit(test.person("ann")).commit();
             test.graph.createBranch(CreateBranch.of("dev", "ann"));
             CommitTimestamp there = test.commitTo("dev", test.person("eve")).commit();
             CommitTimestamp head = test.commit(test.person("bob")).commit();
-            assertThatThrownBy(() -> restore(test, to(Branch.MAIN, there)))
+            assertThatThrownBy(() -> revertTo(test, to(Branch.MAIN, there)))
                     .hasMessageContaining("does not have the commit " + there);
 
             var key = new IdempotencyKey("r1", Environment.system().clock().instant());
             var address = new ViewAddress.AtCommit(good);
             var moved = request(address, good, key);
-            assertThat(test.graph.restore(moved, _ -> {}))
+            assertThat(test.graph.revertTo(moved, _ -> {}))
                     .isEqualTo(new WriteOutcome.Conflict(head, List.of()));
 
-            Committed first = restore(test, request(address, head, key));
-            Committed again = restore(test, request(address, head, key));
+            Committed first = revertTo(test, request(address, head, key));
+            Committed again = revertTo(test, request(address, head, key));
             assertThat(again.commit()).isEqualTo(first.commit());
             assertThat(again.replayed()).isTrue();
             try (GraphView view = test.graph.view(ViewAddress.MAIN)) {
@@ -297,9 +297,9 @@ class RestoreTest {
         }
     }
 
-    private static MergeRequest.Restore request(
+    private static MergeRequest.RevertTo request(
             ViewAddress at, @Nullable CommitTimestamp head, IdempotencyKey key) {
-        return new MergeRequest.Restore(
+        return new MergeRequest.RevertTo(
                 Branch.MAIN, at, Optional.ofNullable(head), "", "ann", Optional.of(key));
     }
 }

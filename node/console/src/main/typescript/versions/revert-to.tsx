@@ -20,7 +20,7 @@ interface Preview {
     schema?: string[];
 }
 
-function Restore({
+function RevertTo({
     graph,
     branch,
     commit,
@@ -33,27 +33,27 @@ function Restore({
 }) {
     const schema = useSchema(graph, branch).data;
     const known = useBranches(graph).data?.branches.find((each) => each.name === branch);
-    const [message, setMessage] = useState(`Restore ${commit.message || commit.commit}`.slice(0, 200));
+    const [message, setMessage] = useState(`Revert to ${commit.message || commit.commit}`.slice(0, 200));
     const [error, setError] = useState<Error | null>(null);
     const [busy, setBusy] = useState(false);
-    const path = `${graphPath(graph)}/restore`;
+    const path = `${graphPath(graph)}/revert-to`;
     const body = { at: commit.commit, message };
     const preview = useQuery({
-        queryKey: ["restore", graph, branch, commit.commit],
+        queryKey: ["revert-to", graph, branch, commit.commit],
         queryFn: ({ signal }) =>
             request<Preview>("POST", path, {
                 body: { at: commit.commit, on: branch, preview: true },
                 signal,
             }),
     });
-    const restore = async (on: string, ifHead?: string) =>
+    const revert = async (on: string, ifHead?: string) =>
         request("POST", path, { body: { ...body, on, ...(ifHead ? { ifHead } : {}) }, key: newKey() });
     const finish = async () => {
         setBusy(true);
         try {
             await (isReviewed(known!)
-                ? propose(graph, branch, "restore", message, (on) => restore(on))
-                : restore(branch, preview.data!.commit));
+                ? propose(graph, branch, "revert", message, (on) => revert(on))
+                : revert(branch, preview.data!.commit));
             await client.invalidateQueries();
             close();
         } catch (failure) {
@@ -63,15 +63,15 @@ function Restore({
         }
     };
     return (
-        <Dialog label="Restore" className="form-dialog restore-dialog" onClose={close}>
+        <Dialog label="Revert to this commit" className="form-dialog revert-dialog" onClose={close}>
             <form
                 onSubmit={(event) => {
                     event.preventDefault();
                     void finish();
                 }}
             >
-                <h2>Restore {branch} as it was after this commit</h2>
-                <p className="muted">Later commits stay in the history. The restore is a commit too.</p>
+                <h2>Revert {branch} to its state after this commit</h2>
+                <p className="muted">Later commits stay in the history. The revert is a commit too.</p>
                 <Loaded of={preview} lines={3}>
                     {({ counts, diff, schema: steps }) => {
                         const { inserted, updated, deleted } = totals(counts);
@@ -94,9 +94,9 @@ function Restore({
                                         more={changed > SHOWN && `and ${plural(changed - SHOWN, "more row")}`}
                                     />
                                 )}
-                                <label htmlFor="restore-message">Message</label>
+                                <label htmlFor="revert-message">Message</label>
                                 <input
-                                    id="restore-message"
+                                    id="revert-message"
                                     value={message}
                                     maxLength={1000}
                                     onChange={(event) => setMessage(event.target.value)}
@@ -106,7 +106,7 @@ function Restore({
                                     <Button primary type="submit" disabled={busy || (!changed && !steps) || !known}>
                                         {known && isReviewed(known)
                                             ? "Open a review"
-                                            : `Restore ${plural(changed, "row")}`}
+                                            : `Revert ${plural(changed, "row")}`}
                                     </Button>
                                     <Button onClick={close}>Cancel</Button>
                                 </div>
@@ -119,14 +119,14 @@ function Restore({
     );
 }
 
-export function RestoreButton(options: { graph: string; branch: string; commit: Commit }) {
+export function RevertToButton(options: { graph: string; branch: string; commit: Commit }) {
     const [open, setOpen] = useState(false);
     return (
         <>
             <Button small onClick={() => setOpen(true)}>
-                <History /> Restore
+                <History /> Revert to here
             </Button>
-            {open && <Restore {...options} close={() => setOpen(false)} />}
+            {open && <RevertTo {...options} close={() => setOpen(false)} />}
         </>
     );
 }

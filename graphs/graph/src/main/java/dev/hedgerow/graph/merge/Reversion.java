@@ -31,21 +31,21 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Restores an earlier state of a branch as one commit. Only rows that the log lists as changed
- * since then are read. A small restore is one transaction. If it is too large, or if other writers
- * of the branch keep overtaking it, {@link BulkMerge} continues and refuses them meanwhile.
+ * Reverts a branch to an earlier state as one commit. Only rows that the log lists as changed since
+ * then are read. A small revert is one transaction. If it is too large, or if other writers of the
+ * branch keep overtaking it, {@link BulkMerge} continues and refuses them meanwhile.
  */
-public final class Restoration {
+public final class Reversion {
     private final GraphContext graphContext;
     private final BulkMerge large;
 
-    public Restoration(GraphContext graphContext) {
+    public Reversion(GraphContext graphContext) {
         this.graphContext = graphContext;
         this.large = new BulkMerge(graphContext);
     }
 
-    /** The changes that the restore would make now. */
-    public LoadRequest.Preview preview(MergeRequest.Restore request) {
+    /** The changes that the revert would make now. */
+    public LoadRequest.Preview preview(MergeRequest.RevertTo request) {
         MergeRequest merge = merge(request);
         try (var earlier = new EarlierState(graphContext, request.at())) {
             return smallOrLarge(
@@ -74,8 +74,9 @@ public final class Restoration {
         }
     }
 
-    public WriteOutcome restore(MergeRequest.Restore request, MergeRequest.Progress progress) {
+    public WriteOutcome revertTo(MergeRequest.RevertTo request, MergeRequest.Progress progress) {
         MergeRequest merge = merge(request);
+        // "restore" is the name in stored digests
         byte[] digest =
                 IdempotencyRecord.digestOf(
                         "restore", request.branch(), request.at(), request.message());
@@ -98,8 +99,8 @@ public final class Restoration {
         }
     }
 
-    private MergeInputs inputs(MergeRequest.Restore request, EarlierState earlier) {
-        return new RestoreInputs(graphContext, request.branch(), earlier);
+    private MergeInputs inputs(MergeRequest.RevertTo request, EarlierState earlier) {
+        return new ReversionInputs(graphContext, request.branch(), earlier);
     }
 
     private static <T> T smallOrLarge(Supplier<T> small, Supplier<T> large) {
@@ -116,7 +117,7 @@ public final class Restoration {
         }
     }
 
-    private static MergeRequest merge(MergeRequest.Restore request) {
+    private static MergeRequest merge(MergeRequest.RevertTo request) {
         return new MergeRequest(
                 MergeRequest.Source.BRANCH,
                 request.at().toString(),
@@ -124,7 +125,7 @@ public final class Restoration {
                 Map.of(),
                 Optional.of(new MergeRequest.Resolution.Theirs()),
                 MergeRequest.Heads.into(request.ifHead()),
-                request.message().isEmpty() ? "restore " + request.at() : request.message(),
+                request.message().isEmpty() ? "revert to " + request.at() : request.message(),
                 request.actor(),
                 request.idempotencyKey());
     }
@@ -139,7 +140,7 @@ public final class Restoration {
                     new WriteOutcome.Rejected(violations, total);
             case MergeOutcome.HeadMoved(_, var head) -> new WriteOutcome.Conflict(head, List.of());
             case MergeOutcome.Conflicts conflicts ->
-                    throw new IllegalStateException("a restore has no conflicts: " + conflicts);
+                    throw new IllegalStateException("a revert has no conflicts: " + conflicts);
         };
     }
 
@@ -154,11 +155,11 @@ public final class Restoration {
         private final ChangeSetReader reader;
         private final Violations violations = new Violations(WriteOutcome.VIOLATIONS_MAX);
 
-        Attempt(Transaction tx, MergeRequest.Restore request, EarlierState earlier) {
+        Attempt(Transaction tx, MergeRequest.RevertTo request, EarlierState earlier) {
             this.tx = tx;
             branch = BranchRecord.read(tx, graphContext.id(), request.branch());
             ours = BranchOverlay.of(graphContext.id(), branch, tx);
-            schema = SchemaMerge.restored(tx, graphContext, branch, earlier.rows().schemaVersion());
+            schema = SchemaMerge.reverted(tx, graphContext, branch, earlier.rows().schemaVersion());
             var schemas =
                     new MergeSchemas(graphContext, branch, ours, earlier.rows(), schema.rows());
             rowMapper = schemas.rows();
@@ -226,7 +227,7 @@ public final class Restoration {
                         new MergeOutcome.Rejected(violations.first(), violations.total()));
             }
             schema.write(tx, graphContext, branch);
-            return commit.write(RestoreInputs.head(request, schema), true);
+            return commit.write(ReversionInputs.head(request, schema), true);
         }
     }
 }

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores of earlier states over HTTP. */
+/** Reverts to earlier states over HTTP. */
 @Timeout(300)
-class RestoreTest {
+class RevertToTest {
     @TempDir Path folder;
 
     private static String write(LiveServer server, String key, int value) {
@@ -21,7 +21,7 @@ class RestoreTest {
     }
 
     @Test
-    void restoreIsPreviewedAndWrittenAsOneCommit() throws IOException {
+    void revertIsPreviewedAndWrittenAsOneCommit() throws IOException {
         try (var server = new LiveServer(folder)) {
             var schema = "node A { k: String @key  n: I32 }";
             server.post("/v1/graphs", Map.of("name", "g", "schema", schema));
@@ -29,22 +29,24 @@ class RestoreTest {
             String head = write(server, "a", 2);
 
             var preview =
-                    server.post("/v1/graphs/g/restore", Map.of("at", good, "preview", true)).json();
+                    server.post("/v1/graphs/g/revert-to", Map.of("at", good, "preview", true))
+                            .json();
             assertThat(preview.get("commit").asString()).isEqualTo(head);
             var change = preview.get("diff").get(0);
             assertThat(change.get("before").get("n").asInt()).isEqualTo(2);
             assertThat(change.get("data").get("n").asInt()).isEqualTo(1);
 
-            var moved = server.post("/v1/graphs/g/restore", Map.of("at", good, "ifHead", good));
+            var moved = server.post("/v1/graphs/g/revert-to", Map.of("at", good, "ifHead", good));
             assertThat(moved.status()).as(moved.body()).isEqualTo(412);
-            var restored = server.post("/v1/graphs/g/restore", Map.of("at", good, "ifHead", head));
-            assertThat(restored.status()).as(restored.body()).isEqualTo(200);
-            assertThat(restored.json().get("counts").get("A").get("updated").asInt()).isEqualTo(1);
+            var reverted =
+                    server.post("/v1/graphs/g/revert-to", Map.of("at", good, "ifHead", head));
+            assertThat(reverted.status()).as(reverted.body()).isEqualTo(200);
+            assertThat(reverted.json().get("counts").get("A").get("updated").asInt()).isEqualTo(1);
             assertThat(server.get("/v1/graphs/g/nodes/A/a").body()).contains("\"n\":1");
             assertThat(server.get("/v1/graphs/g/commits").json().get("commits")).hasSize(4);
 
             String unknown = "co_" + "0".repeat(12) + "1";
-            assertThat(server.post("/v1/graphs/g/restore", Map.of("at", unknown)).text("code"))
+            assertThat(server.post("/v1/graphs/g/revert-to", Map.of("at", unknown)).text("code"))
                     .isEqualTo("commit_not_found");
         }
     }

@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The inputs of a large restore. The branch itself is the base, so every row gets its earlier
+ * The inputs of a large revert. The branch itself is the base, so every row gets its earlier
  * version, and there are no conflicts.
  */
-final class RestoreInputs extends MergeInputs {
+final class ReversionInputs extends MergeInputs {
     private final EarlierState earlier;
     private final MergeBase.State base;
     private final SchemaMerge.Result schema;
@@ -27,14 +27,14 @@ final class RestoreInputs extends MergeInputs {
     /**
      * @param earlier stays open until the inputs are closed
      */
-    RestoreInputs(GraphContext graphContext, String branch, EarlierState earlier) {
+    ReversionInputs(GraphContext graphContext, String branch, EarlierState earlier) {
         super(graphContext, branch);
         this.earlier = earlier;
         base = MergeBase.State.of(ours());
         try {
             earlier.checkIsIn(ours(), branch);
             schema =
-                    SchemaMerge.restored(
+                    SchemaMerge.reverted(
                             now(), graphContext, into(), earlier.rows().schemaVersion());
         } catch (RuntimeException e) {
             close();
@@ -63,7 +63,7 @@ final class RestoreInputs extends MergeInputs {
                         });
     }
 
-    /** A restore has no conflicts. */
+    /** A revert has no conflicts. */
     @Override
     List<MergeConflict> complete(List<ConflictRow> conflicts) {
         return List.of();
@@ -90,7 +90,7 @@ final class RestoreInputs extends MergeInputs {
         return head(request, schema);
     }
 
-    /** The log entry of the restore. */
+    /** The log entry of the revert. */
     static CommitCodec.Head head(MergeRequest request, SchemaMerge.Result schema) {
         return new CommitCodec.Head(
                 request.actor(), request.message(), Optional.empty(), schema.version());
