@@ -20,18 +20,20 @@
     <module>control/fleet</module>
     <module>control/cells</module>
     <module>control/machines</module>
+    <module>control/ec2</module>
     <module>control/egress</module>
     <module>control/moves</module>
     <module>graphs/files</module>
     <module>graphs/schema</module>
     <module>graphs/imports</module>
     <module>graphs/exports</module>
-    <module>graphs/sources</module>
+    <module>graphs/connectors</module>
     <module>graphs/graph</module>
     <module>dynamodb</module>
     <module>engine/cypher</module>
     <module>engine/columns</module>
     <module>engine/embeddings</module>
+    <module>engine/onnx</module>
     <module>engine/query</module>
     <module>node/api</module>
     <module>node/console</module>
@@ -183,12 +185,13 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>machines</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>ec2</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId><version>${project.version}</version></dependency>
@@ -198,6 +201,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>onnx</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>

@@ -12,6 +12,9 @@
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId></dependency>
+    <!-- optional: tools/package can leave them out -->
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>onnx</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>ec2</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -24,12 +24,13 @@ public record Disk(
     /** The largest gp3 volume that all regions have. */
     public static final int GIBIBYTES_MAX = 16_384;
 
-    boolean isOn(InstanceId machine) {
+    /** Whether it is attached to the machine. */
+    public boolean isOn(InstanceId machine) {
         return holder.equals(Optional.of(machine));
     }
 
     /** Refuses an attachment that another one has overtaken. */
-    void checkAttach(InstanceId machine, long next) {
+    public void checkAttach(InstanceId machine, long next) {
         if (epoch > next || (holder.isPresent() && !isOn(machine))) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +22,8 @@ import java.util.function.Consumer;
 public interface Provider {
     /**
      * @param setting {@code local:DIRECTORY} or {@code aws:FLEET}
+     * @throws HedgerowException INVALID_CONFIGURATION, also for {@code aws} without the module
+     *     {@code ec2}
      */
     static Provider of(String setting) {
         if (setting.startsWith("local:/")) {
@@ -29,11 +32,24 @@ public interface Provider {
                             .normalize());
         }
         if (setting.matches("aws:[a-z0-9-]{1,63}")) {
-            return AwsProvider.of(setting.substring("aws:".length()));
+            return ServiceLoader.load(AwsFactory.class, Provider.class.getClassLoader())
+                    .findFirst()
+                    .orElseThrow(() ->
+                            HedgerowException.of(
+                                    Failure.INVALID_CONFIGURATION,
+                                    "'%s' needs the module 'ec2', which is not installed: use the full distribution"
+                                            .formatted(setting)))
+                    .create(setting.substring("aws:".length()));
         }
         throw HedgerowException.of(
                 Failure.INVALID_CONFIGURATION,
                 "'%s' is not a provider: expected local:/DIRECTORY or aws:NAME".formatted(setting));
+    }
+
+    /** Creates the provider {@code aws}. The optional module {@code ec2} provides this service. */
+    interface AwsFactory {
+        /** The instances and volumes with the tag of this fleet. It connects at the first use. */
+        Provider create(String fleet);
     }
 
     /** As in its setting. */

@@ -88,4 +88,10 @@ class LocalProviderTest {
         assertThatThrownBy(host::await).hasMessage(all.problems().getFirst());
         assertThatThrownBy(() -> all.diskOf(host.id())).hasMessage(all.problems().getFirst());
     }
+
+    @Test
+    void providerAwsNamesTheAbsentModule() {
+        assertThatThrownBy(() -> Provider.of("aws:fleet"))
+                .hasMessageContaining("needs the module 'ec2'");
+    }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLException;
 
 /** Waits for the work of other threads without occupying a CPU slot. */
-final class Futures {
+public final class Futures {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private Futures() {}
@@ -25,7 +25,7 @@ final class Futures {
      * @param check is called between waits, like the checkpoint of the account; both can end the
      *     wait with an exception
      */
-    static void await(
+    public static void await(
             CompletableFuture<?> future, Clock clock, ResourceAccount account, Runnable check) {
         if (future.isDone()) {
             return;
@@ -61,7 +61,7 @@ final class Futures {
      *
      * @param peer for the message: {@code its endpoint}
      */
-    static <T> HttpResponse<T> response(
+    public static <T> HttpResponse<T> response(
             CompletableFuture<HttpResponse<T>> exchange,
             String peer,
             Clock clock,

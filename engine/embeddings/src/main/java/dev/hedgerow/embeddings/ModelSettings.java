@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -79,8 +80,8 @@ public record ModelSettings(Source source, String location, Map<String, String> 
     /**
      * Parses the descriptions of all models of a node.
      *
-     * @throws IllegalArgumentException with what is wrong. It quotes no value, which could be a
-     *     misplaced secret.
+     * @throws IllegalArgumentException with what is wrong, such as a local model without the module
+     *     {@code onnx}. It quotes no value, which could be a misplaced secret.
      */
     public static List<ModelSettings> parse(List<String> descriptions) {
         List<ModelSettings> all = descriptions.stream().map(ModelSettings::parse).toList();
@@ -118,7 +119,21 @@ public record ModelSettings(Source source, String location, Map<String, String> 
         require(
                 source != Source.ENDPOINT || options.containsKey("model"),
                 "an endpoint needs the name of its model: add ;model=NAME");
-        return new ModelSettings(source, parts.getFirst(), options);
+        var settings = new ModelSettings(source, parts.getFirst(), options);
+        if (source != Source.ENDPOINT) {
+            var _ = settings.localFactory();
+        }
+        return settings;
+    }
+
+    /** What runs this model in the process. */
+    Provider.LocalFactory localFactory() {
+        return ServiceLoader.load(Provider.LocalFactory.class, Provider.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "the model %s needs the module 'onnx', which is not installed: use the full distribution, add dev.hedgerow:onnx to the class path, or give the URL of an endpoint"
+                                        .formatted(location)));
     }
 
     private static Source source(String location) {
@@ -179,11 +194,13 @@ public record ModelSettings(Source source, String location, Map<String, String> 
         return originalName() + (identifying.isEmpty() ? "" : identifying);
     }
 
-    Optional<String> option(String name) {
+    /** Empty if the description does not have the option. */
+    public Optional<String> option(String name) {
         return Optional.ofNullable(options.get(name));
     }
 
-    Optional<Integer> number(String name) {
+    /** An {@link #option} that is a count. */
+    public Optional<Integer> number(String name) {
         return option(name).map(Integer::valueOf);
     }
 }

@@ -35,8 +35,8 @@ public final class Models implements AutoCloseable {
                                         each,
                                         each.source() == ModelSettings.Source.ENDPOINT
                                                 ? new EndpointProvider(each, environment.clock())
-                                                : new LocalProvider(
-                                                        each, hub, directory, environment)))
+                                                : each.localFactory()
+                                                        .create(each, hub, directory, environment)))
                         .toList());
     }
 

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
  * A failure of a provider, as opposed to the deadline or cancellation of its caller. {@link Model}
  * adds its name. Every tenant can see the message, so it has no key and no URL.
  */
-final class ProviderFailure extends RuntimeException {
+public final class ProviderFailure extends RuntimeException {
     private final Failure failure;
 
-    ProviderFailure(Failure failure, String reason) {
+    public ProviderFailure(Failure failure, String reason) {
         this(failure, reason, null);
     }
 
-    ProviderFailure(Failure failure, String reason, @Nullable Throwable cause) {
+    public ProviderFailure(Failure failure, String reason, @Nullable Throwable cause) {
         super(reason, cause);
         this.failure = failure;
     }

@@ -4,10 +4,8 @@
  *
  * <p>{@code ModelSettings} describes a model, {@code Models} finds it by name, and {@code Model}
  * bounds the input and validates the output of its provider. A provider is either an HTTP endpoint
- * with the embeddings API of OpenAI ({@code EndpointProvider}), or a sentence encoder (Reimers and
- * Gurevych, "Sentence-BERT", EMNLP 2019) that runs in this process on ONNX Runtime ({@code
- * LocalProvider}, {@code OnnxEncoder}). Its files are in a directory, or {@code ModelHub} downloads
- * them.
+ * with the embeddings API of OpenAI ({@code EndpointProvider}), or a model that runs in this
+ * process, which the optional module {@code onnx} provides through {@link java.util.ServiceLoader}.
  *
  * <p>Nothing is loaded and no connection is opened before the first use of a model. The only
  * connections are those to the configured endpoints and to the model hub.

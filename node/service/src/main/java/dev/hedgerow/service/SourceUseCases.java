@@ -2,6 +2,10 @@ package dev.hedgerow.service;
 
 import static dev.hedgerow.service.source.SourcePlanner.require;
 
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.SourceSchema;
+import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
@@ -25,10 +29,6 @@ import dev.hedgerow.service.source.SourceContext;
 import dev.hedgerow.service.source.SourcePlanner;
 import dev.hedgerow.service.source.SourceStore;
 import dev.hedgerow.service.source.Staleness;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.SourcePlan;
-import dev.hedgerow.sources.SourceSchema;
-import dev.hedgerow.sources.TableMap;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;

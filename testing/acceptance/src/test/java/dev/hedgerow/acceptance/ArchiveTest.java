@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,13 +69,44 @@ final class ArchiveTest {
         assertThat(home.resolve("systemd/hedgerow.service")).exists();
     }
 
-    private String archive() throws IOException, InterruptedException {
-        Process process =
-                new ProcessBuilder(
+    @Test
+    void slimArchiveNamesTheModuleThatASettingNeeds() throws IOException, InterruptedException {
+        Path home = Files.createDirectory(directory.resolve("slim"));
+        var _ =
+                SystemCommand.run(
+                        "tar",
+                        "-xzf",
+                        archive("--slim"),
+                        "-C",
+                        home.toString(),
+                        "--strip-components",
+                        "1");
+
+        var up =
+                new PackagedCommand(home, directory)
+                        .run(
+                                Map.of(),
+                                "up",
+                                "--embedding-models",
+                                "owner/name",
+                                "--provider",
+                                "aws:fleet");
+
+        assertThat(up.code()).isNotZero();
+        assertThat(up.err()).contains("needs the module 'onnx'", "needs the module 'ec2'");
+        assertThat(home.resolve("lib"))
+                .isDirectoryNotContaining("glob:**/*{onnx,tokenizers,ec2}*.jar");
+    }
+
+    private String archive(String... options) throws IOException, InterruptedException {
+        var command =
+                new ArrayList<>(
+                        List.of(
                                 Repository.file("dist/tools/package").toString(),
-                                directory.toString())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+                                directory.toString()));
+        command.addAll(List.of(options));
+        Process process =
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String path = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).isZero();
         return path.strip();

@@ -74,8 +74,8 @@ final class BoundariesTest {
             onlyIn("org.antlr..", "dev.hedgerow.cypher.parser..");
 
     @ArchTest
-    static final ArchRule ONNX_RUNTIME_AND_TOKENIZERS_ARE_KNOWN_TO_THE_EMBEDDINGS =
-            onlyIn("ai..", "dev.hedgerow.embeddings..");
+    static final ArchRule ONNX_RUNTIME_AND_TOKENIZERS_ARE_KNOWN_TO_ONNX =
+            onlyIn("ai..", "dev.hedgerow.onnx..");
 
     @ArchTest
     static final ArchRule LUCENE_IS_KNOWN_TO_SEARCH =

@@ -40,17 +40,20 @@ final class ModulesTest {
                     Map.entry("fleet", Set.of("kernel", "store")),
                     Map.entry("cells", Set.of("kernel", "store")),
                     Map.entry("machines", Set.of("kernel", "store", "operations", "cells")),
+                    Map.entry("ec2", Set.of("kernel", "machines")),
                     Map.entry("cluster", Set.of("kernel", "consensus", "store", "raft")),
                     Map.entry("schema", Set.of("kernel", "store", "files", "search")),
                     Map.entry("imports", Set.of("kernel", "files", "schema")),
                     Map.entry("exports", Set.of("kernel", "files", "schema")),
-                    Map.entry("sources", Set.of("kernel", "files", "schema", "imports", "egress")),
+                    Map.entry(
+                            "connectors", Set.of("kernel", "files", "schema", "imports", "egress")),
                     Map.entry("graph", Set.of("kernel", "disk", "store", "files", "schema")),
                     Map.entry("cypher", Set.of("kernel", "search")),
                     Map.entry(
                             "columns",
                             Set.of("kernel", "files", "schema", "graph", "cypher", "search")),
                     Map.entry("embeddings", Set.of("kernel")),
+                    Map.entry("onnx", Set.of("kernel", "embeddings")),
                     Map.entry(
                             "query",
                             Set.of(
@@ -80,7 +83,7 @@ final class ModulesTest {
                                     "cluster",
                                     "schema",
                                     "exports",
-                                    "sources",
+                                    "connectors",
                                     "graph",
                                     "cypher",
                                     "columns",
@@ -113,7 +116,7 @@ final class ModulesTest {
                                     "cluster",
                                     "schema",
                                     "exports",
-                                    "sources",
+                                    "connectors",
                                     "imports",
                                     "graph",
                                     "cypher",
@@ -131,8 +134,14 @@ final class ModulesTest {
                     Map.entry(
                             "cli",
                             Set.of(
-                                    "kernel", "api", "client", "files", "schema", "exports",
-                                    "sources", "imports")),
+                                    "kernel",
+                                    "api",
+                                    "client",
+                                    "files",
+                                    "schema",
+                                    "exports",
+                                    "connectors",
+                                    "imports")),
                     Map.entry(
                             "testsupport",
                             Set.of(

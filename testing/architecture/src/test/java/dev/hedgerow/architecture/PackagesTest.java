@@ -36,11 +36,16 @@ final class PackagesTest {
                     "dev.hedgerow.testsupport.Mutant",
                     "dev.hedgerow.testsupport.TestStores");
 
-    /** No module uses these, because they are programs. */
+    /**
+     * No module uses these, because they are programs, or provide a service to {@code
+     * ServiceLoader}.
+     */
     private static final Set<String> PROGRAMS =
             Set.of(
                     "dev.hedgerow.cli",
+                    "dev.hedgerow.ec2",
                     "dev.hedgerow.harness",
+                    "dev.hedgerow.onnx",
                     "dev.hedgerow.server",
                     "dev.hedgerow.simulation",
                     "dev.hedgerow.torture");

@@ -1,7 +1,5 @@
 package dev.hedgerow.architecture;
 
-import static java.util.stream.Collectors.counting;
-import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.CompilationUnitTree;
@@ -16,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +23,6 @@ import org.junit.jupiter.api.Test;
 final class RepositoryIsTidyTest {
     private static final int MAIN_LINES_MAX = 500;
     private static final int TEST_LINES_MAX = 800;
-    private static final int PACKAGE_TYPES_MAX = 25;
     private static final int METHOD_LINES_MAX = 60;
     private static final int TEST_METHOD_LINES_MAX = 80;
     private static final Pattern UNFINISHED =
@@ -56,23 +51,6 @@ final class RepositoryIsTidyTest {
             }
         }
         assertThat(found).isEmpty();
-    }
-
-    @Test
-    void packageHasAtMost25Types() throws IOException {
-        Map<String, Long> types =
-                sources().stream()
-                        .filter(source -> source.toString().contains("/src/main/"))
-                        .filter(source -> !source.endsWith("package-info.java"))
-                        .collect(groupingBy(RepositoryIsTidyTest::packageOf, counting()));
-        assertThat(types).containsKey("dev.hedgerow.graph");
-        types.values().removeIf(count -> count <= PACKAGE_TYPES_MAX);
-        assertThat(types).isEmpty();
-    }
-
-    private static String packageOf(Path source) {
-        String folder = Objects.requireNonNull(source.getParent()).toString();
-        return folder.substring(folder.indexOf("/java/") + "/java/".length()).replace('/', '.');
     }
 
     @Test

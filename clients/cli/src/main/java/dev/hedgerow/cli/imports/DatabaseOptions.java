@@ -3,7 +3,7 @@ package dev.hedgerow.cli.imports;
 import dev.hedgerow.cli.session.InputFiles;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
-import dev.hedgerow.sources.Connectors;
+import dev.hedgerow.connectors.Connectors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
@@ -9,8 +11,6 @@ import dev.hedgerow.service.SourceUseCases.Mode;
 import dev.hedgerow.service.SourceUseCases.Policy;
 import dev.hedgerow.service.SourceUseCases.Proposal;
 import dev.hedgerow.service.SourceUseCases.Upstream;
-import dev.hedgerow.sources.SourcePlan;
-import dev.hedgerow.sources.SourceSchema;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;

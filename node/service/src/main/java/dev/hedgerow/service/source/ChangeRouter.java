@@ -1,7 +1,7 @@
 package dev.hedgerow.service.source;
 
-import dev.hedgerow.sources.ChangeLog;
-import dev.hedgerow.sources.Database;
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Database;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.service.source.SourceStore.Checkpoint;
 import dev.hedgerow.service.source.SourceStore.Heartbeat;
-import dev.hedgerow.sources.ChangeLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.KeySpellings;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
@@ -10,10 +14,6 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.sources.ChangeLog;
-import dev.hedgerow.sources.KeySpellings;
-import dev.hedgerow.sources.TableMap;
-import dev.hedgerow.sources.TableRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,12 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.SourceSchema;
+import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
@@ -32,13 +39,6 @@ import dev.hedgerow.service.source.SourceStore.Definition;
 import dev.hedgerow.service.source.SourceStore.Demand;
 import dev.hedgerow.service.source.SourceStore.Green;
 import dev.hedgerow.service.source.SourceStore.Settings;
-import dev.hedgerow.sources.ChangeLog;
-import dev.hedgerow.sources.Connector;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.FileSnapshot;
-import dev.hedgerow.sources.SourcePlan;
-import dev.hedgerow.sources.SourceSchema;
-import dev.hedgerow.sources.TableRows;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.FlatIterator;
+import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.NodeType;
-import dev.hedgerow.sources.FlatIterator;
-import dev.hedgerow.sources.SourceSchema;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;

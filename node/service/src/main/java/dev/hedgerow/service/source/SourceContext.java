@@ -1,5 +1,9 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Connectors;
+import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.graph.Branch;
@@ -15,10 +19,6 @@ import dev.hedgerow.service.SourceUseCases.Fault;
 import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.service.access.Authorizer;
 import dev.hedgerow.service.automation.EventType;
-import dev.hedgerow.sources.Connector;
-import dev.hedgerow.sources.Connectors;
-import dev.hedgerow.sources.FileSnapshot;
-import dev.hedgerow.sources.SourceSchema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Instant;

@@ -1,5 +1,11 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.SourceSchema;
+import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
@@ -7,12 +13,6 @@ import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.SourceUseCases.Mode;
 import dev.hedgerow.service.SourceUseCases.Proposal;
 import dev.hedgerow.service.SourceUseCases.Upstream;
-import dev.hedgerow.sources.Connector;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.FileSnapshot;
-import dev.hedgerow.sources.SourcePlan;
-import dev.hedgerow.sources.SourceSchema;
-import dev.hedgerow.sources.TableMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

@@ -1,5 +1,8 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -9,9 +12,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.service.SourceUseCases.Fault;
 import dev.hedgerow.service.SourceUseCases.Period;
-import dev.hedgerow.sources.ChangeLog;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.TableMap;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;

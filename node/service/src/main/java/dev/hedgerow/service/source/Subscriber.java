@@ -1,5 +1,8 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -16,9 +19,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.ValueType;
 import dev.hedgerow.service.source.SourceStore.Checkpoint;
-import dev.hedgerow.sources.ChangeLog;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.TableRows;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.FlatIterator;
+import dev.hedgerow.connectors.JsonCells;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.connectors.TableRows;
 import dev.hedgerow.dynamodb.TableView;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.ValueType;
-import dev.hedgerow.sources.ChangeLog;
-import dev.hedgerow.sources.Connector;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.FlatIterator;
-import dev.hedgerow.sources.JsonCells;
-import dev.hedgerow.sources.TableMap;
-import dev.hedgerow.sources.TableRows;
 import dev.hedgerow.store.Store;
 import java.math.BigDecimal;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package dev.hedgerow.service.source;
 
+import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.dynamodb.TableView;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.ValueType;
-import dev.hedgerow.sources.ChangeLog;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import java.time.Duration;

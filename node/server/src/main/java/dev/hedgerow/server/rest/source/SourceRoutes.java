@@ -1,6 +1,8 @@
 package dev.hedgerow.server.rest.source;
 
 import dev.hedgerow.api.Source;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.Mappings;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Reply;
@@ -10,8 +12,6 @@ import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.SourceUseCases;
-import dev.hedgerow.sources.Database;
-import dev.hedgerow.sources.Mappings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

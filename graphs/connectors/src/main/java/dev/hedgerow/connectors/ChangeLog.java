@@ -1,0 +1,81 @@
+package dev.hedgerow.connectors;
+
+import dev.hedgerow.schema.ValueType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The committed transactions of a database in commit order. Not thread-safe. */
+public interface ChangeLog extends AutoCloseable {
+    /** A transaction that needs more memory has no changes, and invalidates its tables instead. */
+    long TRANSACTION_BYTES_MAX = 16 << 20;
+
+    /** A cell that the log does not repeat. */
+    enum Cell {
+        UNCHANGED
+    }
+
+    /**
+     * A changed row, as cells by column. An absent cell is null.
+     *
+     * @param layout the {@link Layout#columns} of the table at that time
+     * @param before at least the old key, if the row was deleted or got another one
+     * @param after empty if it was deleted
+     */
+    record Change(
+            String table,
+            String layout,
+            Optional<Map<String, @Nullable Object>> before,
+            Optional<Map<String, @Nullable Object>> after) {}
+
+    /**
+     * @param commit its position
+     * @param invalidated tables that only a new snapshot can bring up to date, with the reason
+     * @param bytes about its size in memory
+     */
+    record Entry(long commit, List<Change> changes, Map<String, String> invalidated, long bytes) {}
+
+    /**
+     * Fingerprints of a table's definition.
+     *
+     * @param columns what the log itself says about it
+     * @param catalog what only the catalog says
+     */
+    record Layout(String columns, String catalog) {}
+
+    /** Where a log continues a snapshot. */
+    record Start(long position, Map<String, Layout> layouts) {}
+
+    /**
+     * @param head the position after the newest commit
+     * @param oldest the state at an earlier position cannot be continued
+     * @param retainedBytes of the log that the database keeps for this reader
+     */
+    record Extent(long oldest, long head, long retainedBytes) {}
+
+    /** Empty if the log is lost. */
+    Optional<Extent> extent();
+
+    /** Of the tables that the log covers now. Fails with LOCKED instead of waiting for DDL. */
+    Map<String, Layout> layouts();
+
+    /** Continues with the transactions from this position on. */
+    void seek(long position);
+
+    /** The next transaction; empty if none is complete after about this time. */
+    Optional<Entry> poll(Duration wait);
+
+    /** Every transaction before this position was returned. */
+    long position();
+
+    /** Lets the database discard its log before a position. */
+    void release(long position);
+
+    /** The raw value of a cell, for a property of this type. */
+    @Nullable Object value(ValueType type, Object cell);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,36 @@
+package dev.hedgerow.connectors;
+
+import dev.hedgerow.kernel.Violation;
+import java.util.List;
+import java.util.Optional;
+
+/** The way to one database. Each method opens its own connection, and checks the address again. */
+public interface Connector {
+    /** A session whose reads see one state. */
+    Database open();
+
+    /**
+     * A database with a change log. A <em>slot</em> is the name under which it keeps the log for
+     * one reader.
+     */
+    interface Followable extends Connector {
+        /** A session, and where the log continues its state. */
+        record Snapshot(Database database, ChangeLog.Start start) {}
+
+        /** Why tables cannot be followed. Changes nothing. */
+        List<Violation> obstacles(List<TableMap> tables, Optional<Database.Tenant> tenant);
+
+        /**
+         * Makes the slot cover the tables, and takes a snapshot.
+         *
+         * @param beforeNewSlot runs if the slot does not exist, so that earlier positions mean
+         *     nothing
+         */
+        Snapshot snapshot(String slot, List<TableMap> tables, Runnable beforeNewSlot);
+
+        ChangeLog log(String slot);
+
+        /** Removes what {@link #snapshot} has created in the database. Idempotent. */
+        void drop(String slot);
+    }
+}

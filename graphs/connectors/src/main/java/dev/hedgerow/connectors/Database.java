@@ -1,0 +1,46 @@
+package dev.hedgerow.connectors;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One session with a database. Not thread-safe. Failures name the database, and never its password.
+ */
+public interface Database extends AutoCloseable {
+    /**
+     * The catalog's entry for a table or query.
+     *
+     * @param key of a table with a primary key; otherwise empty
+     * @param foreignKeys those that refer to a primary key
+     * @param notes what a user should know about it
+     */
+    record Table(
+            String name,
+            List<TableMap.Column> columns,
+            List<String> key,
+            List<TableMap.ForeignKey> foreignKeys,
+            List<String> notes) {}
+
+    /** Restricts every table that has the column to the rows with this value. */
+    record Tenant(String column, String value) {}
+
+    /** The names of all tables, as {@code schema.table}. */
+    List<String> tables();
+
+    /** Empty if there is no such table. Every column is mapped to a property of its own name. */
+    Optional<Table> describe(String table, Optional<String> query);
+
+    /** Whether columns exist only while rows have values for them. */
+    default boolean isSchemaless() {
+        return false;
+    }
+
+    /** The rows at the session's snapshot, as raw values by the names of the mapped columns. */
+    Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Tenant> tenant);
+
+    @Override
+    void close();
+}

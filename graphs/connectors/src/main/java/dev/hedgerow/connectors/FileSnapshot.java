@@ -1,0 +1,241 @@
+package dev.hedgerow.connectors;
+
+import dev.hedgerow.egress.Location;
+import dev.hedgerow.files.JsonLines;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.imports.ImportOptions;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.imports.ProposedTable;
+import dev.hedgerow.imports.RowProblem;
+import dev.hedgerow.imports.SchemaEdit;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EdgeType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A local copy of the files of a directory or S3 prefix, converted as {@code hedgerow import} does.
+ */
+public final class FileSnapshot implements AutoCloseable {
+    private static final int FILES_MAX = 1_000;
+    private static final long BYTES_MAX = 8L << 30;
+
+    /** Writers such as Spark mark unfinished and auxiliary files with a point or an underscore. */
+    private static final Pattern HIDDEN = Pattern.compile("(.*/)?[._].*");
+
+    private static final Pattern ROWS =
+            Pattern.compile("(?i).*?(\\.(csv|tsv|jsonl|ndjson|json|parquet|pq)(\\.gz)?)");
+
+    private final Path folder;
+    private final List<String> notes = new ArrayList<>();
+    private final List<RowSource> opened = new ArrayList<>();
+    private final Proposal proposal;
+
+    /**
+     * @param previous what earlier files have declared; new files extend it
+     * @param progress gets the bytes of the current file; an exception from it ends the work
+     * @throws HedgerowException NOT_FOUND without files; ROWS_INVALID if values would be lost or
+     *     guessed
+     */
+    public FileSnapshot(
+            Location location, SourceSchema previous, Path temporary, LongConsumer progress) {
+        try {
+            folder = Files.createTempDirectory(Files.createDirectories(temporary), "source");
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(
+                    e, "The files of %s cannot be copied".formatted(location));
+        }
+        try {
+            proposal = convert(copy(location, progress), previous);
+        } catch (IOException e) {
+            close();
+            throw HedgerowException.ofFile(
+                    e, "The files of %s cannot be copied".formatted(location));
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private static List<Location.File> visible(Location location) {
+        return location.list().stream()
+                .filter(each -> !HIDDEN.matcher(each.name()).matches())
+                .toList();
+    }
+
+    private List<InputFile> copy(Location location, LongConsumer progress) throws IOException {
+        List<Location.File> listing = visible(location);
+        if (listing.size() > FILES_MAX
+                || listing.stream().mapToLong(Location.File::bytes).sum() > BYTES_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "%s has more than %,d files or %d GiB: use 'hedgerow load'"
+                            .formatted(location, FILES_MAX, BYTES_MAX >> 30));
+        }
+        var inputs = new ArrayList<InputFile>();
+        for (Location.File file : listing) {
+            Matcher rows = ROWS.matcher(file.name());
+            if (!rows.matches()) {
+                notes.add(file.name() + " is left out: it is not CSV, JSON or Parquet");
+                continue;
+            }
+            // the files below one directory are the parts of one table
+            int slash = file.name().indexOf('/');
+            String name =
+                    slash < 0
+                            ? file.name()
+                            : file.name().substring(0, slash) + "-" + inputs.size() + rows.group(1);
+            Path copy =
+                    Files.createDirectories(folder.resolve("in" + inputs.size()))
+                            .resolve(name.replace(':', '_'));
+            progress.accept(0);
+            try (InputStream bytes = location.read(file.name())) {
+                Files.copy(bytes, copy);
+            }
+            inputs.add(
+                    InputFile.parse(
+                            copy.toString(), List.of(), (_, bytes, _) -> progress.accept(bytes)));
+        }
+        if (inputs.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND, "%s has no CSV, JSON or Parquet file".formatted(location));
+        }
+        if (!listing.equals(visible(location))) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "The files of %s changed while they were read; try again".formatted(location));
+        }
+        return inputs;
+    }
+
+    private Proposal convert(List<InputFile> inputs, SourceSchema previous) throws IOException {
+        Path rows = Files.createDirectory(folder.resolve("rows"));
+        // the files are complete, so they are compared with a graph without rows
+        var update =
+                new ImportOptions(
+                        ImportOptions.RepeatedKeys.LAST,
+                        ImportOptions.MissingNodes.CREATE,
+                        true,
+                        Optional.of(Files.createFile(folder.resolve("graph.jsonl"))));
+        Proposal found =
+                previous.names().isEmpty()
+                        ? Proposal.of(inputs, ImportOptions.DEFAULT, rows)
+                        : Proposal.of(inputs, previous.declared(), update, rows);
+        if (!found.losses().isEmpty()) {
+            RowProblem first = found.losses().getFirst();
+            throw HedgerowException.of(
+                    Failure.ROWS_INVALID,
+                    "%s, such as %s: correct the file. The files of a subdirectory are numbered in the order of their names"
+                            .formatted(described(first), first.examples()));
+        }
+        found.problems().forEach(each -> notes.add(described(each)));
+        return found;
+    }
+
+    private static String described(RowProblem problem) {
+        return "%s%s: %s in %,d rows"
+                .formatted(
+                        problem.table(),
+                        problem.column().isEmpty() ? "" : ", column " + problem.column(),
+                        switch (problem.kind()) {
+                            case CREATED_NODE ->
+                                    "a referenced node is missing, and gets only its key,";
+                            case NO_KEY, NO_END -> "a key is missing, so the row is left out,";
+                            default ->
+                                    problem.kind()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', ' ');
+                        },
+                        problem.rows());
+    }
+
+    /** The types and properties that these files have. */
+    public SourceSchema schema() {
+        var present = new HashMap<String, Set<String>>();
+        for (ProposedTable table : proposal.tables()) {
+            table.columns()
+                    .forEach(column ->
+                            present.computeIfAbsent(table.type(), _ -> new HashSet<>())
+                                    .add(column.property()));
+            present.putIfAbsent(table.type(), new HashSet<>());
+            table.references()
+                    .forEach(each -> {
+                        present.putIfAbsent(each.edge(), new HashSet<>());
+                        EdgeType edge = proposal.schema().edge(each.edge()).orElseThrow();
+                        present.putIfAbsent(edge.from().name(), new HashSet<>());
+                        present.putIfAbsent(edge.to().name(), new HashSet<>());
+                    });
+        }
+        return new SourceSchema(
+                SchemaEdit.of(
+                        SourceSchema.only(
+                                proposal.schema(), type -> present.containsKey(type.name())),
+                        (type, properties) ->
+                                properties.stream()
+                                        .filter(each ->
+                                                type.key().contains(each)
+                                                        || present.getOrDefault(
+                                                                        type.name(), Set.of())
+                                                                .contains(each.name()))
+                                        .toList()));
+    }
+
+    /** What was left out or made up. No note has a value of a row. */
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    public Iterator<Row> rows() {
+        return new FlatIterator<>(
+                proposal.rows().iterator(),
+                file -> {
+                    opened.forEach(RowSource::close);
+                    opened.clear();
+                    try {
+                        opened.add(
+                                JsonLines.of(
+                                        Files.newInputStream(file),
+                                        String.valueOf(file.getFileName()),
+                                        OptionalLong.empty()));
+                    } catch (IOException e) {
+                        throw HedgerowException.ofFile(e, "The converted rows cannot be read");
+                    }
+                    return Stream.generate(opened.getFirst()::next)
+                            .takeWhile(Optional::isPresent)
+                            .map(Optional::get)
+                            .iterator();
+                });
+    }
+
+    @Override
+    public void close() {
+        opened.forEach(RowSource::close);
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "The copy in %s cannot be deleted".formatted(folder));
+        }
+    }
+}

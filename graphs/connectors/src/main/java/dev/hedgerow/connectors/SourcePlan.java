@@ -1,0 +1,84 @@
+package dev.hedgerow.connectors;
+
+import dev.hedgerow.connectors.mapper.CatalogComparison;
+import dev.hedgerow.connectors.mapper.Declarations;
+import dev.hedgerow.connectors.mapper.DirectMapper;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A mapping that was compared with the catalog of its database.
+ *
+ * @param notes guesses and omissions
+ * @param problems prevent the use of the mapping
+ * @param drift changes of the database that would drop or convert values of the graph; {@code
+ *     tables} has them already
+ */
+public record SourcePlan(
+        List<TableMap> tables, List<String> notes, List<Violation> problems, List<String> drift) {
+    public static final int TABLES_MAX = 500;
+
+    /**
+     * Proposes a mapping.
+     *
+     * @param patterns of tables, with {@code *}; the schema can be left out. None means all
+     */
+    public static SourcePlan propose(Database database, List<String> patterns) {
+        return new DirectMapper(database).propose(patterns);
+    }
+
+    /**
+     * Completes a user's mapping. A column that it does not list is left out, unless it lists none.
+     */
+    public static SourcePlan complete(Database database, List<TableMap> tables) {
+        return new CatalogComparison(database, false).of(tables);
+    }
+
+    /**
+     * Follows the changes of the catalog since a mapping was completed. New columns become
+     * properties.
+     */
+    public static SourcePlan evolve(Database database, List<TableMap> tables) {
+        return new CatalogComparison(database, true).of(tables);
+    }
+
+    public SourcePlan with(List<String> moreNotes, List<Violation> moreProblems) {
+        return new SourcePlan(
+                tables,
+                Stream.concat(notes.stream(), moreNotes.stream()).toList(),
+                Stream.concat(problems.stream(), moreProblems.stream()).toList(),
+                drift);
+    }
+
+    /**
+     * @throws HedgerowException SCHEMA_INVALID with the problems
+     */
+    public SourcePlan orThrow() {
+        if (!problems.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.SCHEMA_INVALID,
+                    "The tables cannot be mapped: " + problems.getFirst(),
+                    problems);
+        }
+        return this;
+    }
+
+    /**
+     * The text of a schema with only these types. The database enforces its own rules, so every
+     * property outside a key is optional.
+     */
+    public String schema() {
+        return Declarations.of(tables);
+    }
+
+    /** The names of the tables that lack a column. */
+    public static List<String> without(List<TableMap> tables, String column) {
+        return tables.stream()
+                .filter(each -> each.column(column).isEmpty())
+                .map(TableMap::table)
+                .toList();
+    }
+}

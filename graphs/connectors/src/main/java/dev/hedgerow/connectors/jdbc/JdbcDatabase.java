@@ -1,0 +1,278 @@
+package dev.hedgerow.connectors.jdbc;
+
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.connectors.mapper.Declarations;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Blob;
+import dev.hedgerow.schema.ValueType;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One read-only transaction. */
+public final class JdbcDatabase implements Database {
+    private static final int FETCH_ROWS = 1_000;
+    private static final int FIRST_FETCH_ROWS = 16;
+    private static final long FETCH_BYTES = 4 << 20;
+
+    private final SqlSession session;
+    private final Dialect dialect;
+    private final Map<String, Dialect.Relation> relations = new TreeMap<>();
+
+    /**
+     * @param session has begun the transaction
+     */
+    public JdbcDatabase(SqlSession session, Dialect dialect) {
+        this.session = session;
+        this.dialect = dialect;
+        dialect.tables(session).forEach(each -> relations.put(each.name(), each));
+    }
+
+    @Override
+    public List<String> tables() {
+        return List.copyOf(relations.keySet());
+    }
+
+    @Override
+    public Optional<Table> describe(String table, Optional<String> query) {
+        Dialect.Relation relation = query.isPresent() ? null : relations.get(table);
+        if (relation == null && query.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                session.call(connection -> {
+                    var notes = new ArrayList<String>();
+                    List<TableMap.Column> columns = columns(connection, from(table, query));
+                    columns.stream()
+                            .filter(each -> each.type().orElse("").contains(Dialect.ANY_DECIMAL))
+                            .forEach(each ->
+                                    notes.add(
+                                            "%s.%s becomes %s; a value with more digits is rejected"
+                                                    .formatted(
+                                                            table,
+                                                            each.name(),
+                                                            Dialect.ANY_DECIMAL)));
+                    if (relation == null) {
+                        return new Table(table, columns, List.of(), List.of(), notes);
+                    }
+                    List<String> order = columns.stream().map(TableMap.Column::name).toList();
+                    List<TableMap.ForeignKey> keys =
+                            foreignKeys(connection, relation, notes).stream()
+                                    .distinct()
+                                    .sorted(
+                                            Comparator.comparingInt(key ->
+                                                    key.columns().stream()
+                                                            .mapToInt(order::indexOf)
+                                                            .sum()))
+                                    .toList();
+                    return new Table(table, columns, key(connection, relation), keys, notes);
+                }));
+    }
+
+    private String from(String table, Optional<String> query) {
+        if (query.orElse("").contains(";")) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The query of %s is one SELECT, without any semicolon".formatted(table));
+        }
+        return query.map(text -> "(" + text + "\n) q")
+                .orElseGet(() -> Objects.requireNonNull(relations.get(table)).sql());
+    }
+
+    private List<TableMap.Column> columns(Connection connection, String from) throws SQLException {
+        try (var statement = connection.prepareStatement("SELECT * FROM " + from + " WHERE 1 = 0");
+                ResultSet none = statement.executeQuery()) {
+            ResultSetMetaData result = none.getMetaData();
+            var columns = new ArrayList<TableMap.Column>();
+            for (int i = 1; i <= result.getColumnCount(); i++) {
+                Optional<String> type = dialect.type(result, i);
+                String digits =
+                        type.orElse("").contains("Decimal")
+                                ? "(%d,%d)".formatted(result.getPrecision(i), result.getScale(i))
+                                : result.getColumnTypeName(i).equals("bpchar")
+                                        ? "(%d)".formatted(result.getPrecision(i))
+                                        : "";
+                columns.add(
+                        new TableMap.Column(
+                                result.getColumnLabel(i),
+                                Optional.of(result.getColumnTypeName(i) + digits),
+                                Optional.of(result.getColumnLabel(i)),
+                                type));
+            }
+            return columns;
+        }
+    }
+
+    private static List<String> key(Connection connection, Dialect.Relation table)
+            throws SQLException {
+        var columns = new TreeMap<Integer, String>();
+        try (ResultSet row =
+                connection
+                        .getMetaData()
+                        .getPrimaryKeys(table.catalog(), table.schema(), table.table())) {
+            while (row.next()) {
+                columns.put(row.getInt("KEY_SEQ"), row.getString("COLUMN_NAME"));
+            }
+        }
+        return List.copyOf(columns.values());
+    }
+
+    private List<TableMap.ForeignKey> foreignKeys(
+            Connection connection, Dialect.Relation table, List<String> notes) throws SQLException {
+        record Named(String constraint, Dialect.Relation target) {}
+        var byTargetColumn = new LinkedHashMap<Named, Map<String, String>>();
+        try (ResultSet row =
+                connection
+                        .getMetaData()
+                        .getImportedKeys(table.catalog(), table.schema(), table.table())) {
+            while (row.next()) {
+                // the copies of a constraint for each partition of its target have no relation
+                Dialect.Relation target =
+                        relations.get(
+                                Dialect.Relation.name(
+                                        row.getString("PKTABLE_CAT"),
+                                        row.getString("PKTABLE_SCHEM"),
+                                        row.getString("PKTABLE_NAME")));
+                if (target != null) {
+                    byTargetColumn
+                            .computeIfAbsent(
+                                    new Named(String.valueOf(row.getString("FK_NAME")), target),
+                                    _ -> new TreeMap<>())
+                            .put(row.getString("PKCOLUMN_NAME"), row.getString("FKCOLUMN_NAME"));
+                }
+            }
+        }
+        var keys = new ArrayList<TableMap.ForeignKey>();
+        for (var each : byTargetColumn.entrySet()) {
+            Dialect.Relation target = each.getKey().target();
+            List<String> key = key(connection, target);
+            if (each.getValue().keySet().equals(Set.copyOf(key))) {
+                keys.add(
+                        new TableMap.ForeignKey(
+                                key.stream()
+                                        .map(name ->
+                                                Objects.requireNonNull(each.getValue().get(name)))
+                                        .toList(),
+                                target.name()));
+            } else {
+                notes.add(
+                        "%s%s becomes no edge, because it does not refer to the primary key of %s"
+                                .formatted(table.name(), each.getValue().values(), target.name()));
+            }
+        }
+        return keys;
+    }
+
+    @Override
+    public Iterator<Map<String, @Nullable Object>> rows(TableMap table, Optional<Tenant> tenant) {
+        PreparedStatement statement = session.call(connection -> select(connection, table, tenant));
+        var cursor =
+                new Cursor(table, tenant, statement, session.call(_ -> statement.executeQuery()));
+        return Stream.generate(() -> session.call(_ -> cursor.next()))
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .iterator();
+    }
+
+    private PreparedStatement select(Connection connection, TableMap table, Optional<Tenant> tenant)
+            throws SQLException {
+        var columns = new StringJoiner(", ");
+        for (TableMap.Column column : table.mapped()) {
+            columns.add(Dialect.quoted(connection, column.name()));
+        }
+        String filter = "";
+        if (tenant.isPresent()) {
+            String column = Dialect.quoted(connection, tenant.get().column());
+            columns.add(column);
+            filter = " WHERE " + column + " = ?";
+        }
+        PreparedStatement statement =
+                connection.prepareStatement(
+                        "SELECT "
+                                + columns
+                                + " FROM "
+                                + from(table.table(), table.query())
+                                + filter);
+        statement.setFetchSize(FIRST_FETCH_ROWS);
+        if (tenant.isPresent()) {
+            dialect.bind(statement, tenant.get().value());
+        }
+        return statement;
+    }
+
+    private final class Cursor {
+        private final List<TableMap.Column> columns;
+        private final List<ValueType> types;
+        private final Optional<Tenant> tenant;
+        private final PreparedStatement statement;
+        private final ResultSet result;
+        private long widest;
+
+        Cursor(
+                TableMap table,
+                Optional<Tenant> tenant,
+                PreparedStatement statement,
+                ResultSet result) {
+            this.columns = table.mapped();
+            this.types = columns.stream().map(Declarations::type).toList();
+            this.tenant = tenant;
+            this.statement = statement;
+            this.result = result;
+        }
+
+        Optional<Map<String, @Nullable Object>> next() throws SQLException {
+            if (!result.next()) {
+                statement.close();
+                return Optional.empty();
+            }
+            var row = new HashMap<String, @Nullable Object>();
+            long bytes = 0;
+            for (int i = 0; i < columns.size(); i++) {
+                Object value = dialect.value(result, i + 1, types.get(i));
+                row.put(columns.get(i).name(), value);
+                bytes +=
+                        16
+                                + (value instanceof Blob blob
+                                        ? 2L * blob.bytes().length
+                                        : String.valueOf(value).length());
+            }
+            if (bytes > widest) {
+                widest = bytes;
+                result.setFetchSize(Math.clamp(FETCH_BYTES / widest, 1, FETCH_ROWS));
+            }
+            // a change log is routed by the text of the value, whatever the database counts as
+            // equal
+            if (tenant.isPresent()
+                    && !tenant.get().value().equals(result.getString(columns.size() + 1))) {
+                throw HedgerowException.of(
+                        Failure.SCHEMA_INVALID,
+                        "Write the tenant as the database prints it: '%s'"
+                                .formatted(result.getString(columns.size() + 1)));
+            }
+            return Optional.of(row);
+        }
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

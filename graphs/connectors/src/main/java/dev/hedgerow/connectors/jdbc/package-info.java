@@ -1,0 +1,5 @@
+/** Catalogs and snapshots over JDBC, and the drivers that the node's operator has added. */
+@NullMarked
+package dev.hedgerow.connectors.jdbc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package dev.hedgerow.connectors.mapper;
+
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks a mapping in itself. */
+final class MappingRules {
+    private final Map<String, TableMap> tables = new HashMap<>();
+    private final Set<String> types = new HashSet<>();
+    private final List<Violation> problems = new ArrayList<>();
+
+    private MappingRules() {}
+
+    static void limit(int tables) {
+        if (tables < 1 || tables > SourcePlan.TABLES_MAX) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "A source has 1 to %d tables, not %,d"
+                            .formatted(SourcePlan.TABLES_MAX, tables));
+        }
+    }
+
+    static List<Violation> problems(List<TableMap> mapping) {
+        var rules = new MappingRules();
+        mapping.forEach(each ->
+                rules.require(
+                        rules.tables.put(each.table(), each) == null,
+                        each,
+                        "it is mapped twice",
+                        "keep one"));
+        mapping.forEach(rules::check);
+        return rules.problems;
+    }
+
+    private void check(TableMap table) {
+        require(
+                !table.key().isEmpty(),
+                table,
+                "it has no key",
+                "add a primary key, leave the table out, or name the 'key' in the mapping of a refreshed source");
+        named(table, table.type());
+        mapped(table, table.key());
+        for (TableMap.Column column : table.mapped()) {
+            require(
+                    column.type().isPresent(),
+                    table,
+                    "the column %s has the unknown type %s"
+                            .formatted(column.name(), column.declared().orElse("")),
+                    "in the mapping, give it the \"type\": \"String\", or remove it");
+        }
+        for (TableMap.Reference reference : table.references()) {
+            named(table, reference.edge());
+            refers(table, reference.columns(), reference.target());
+        }
+        table.ends().forEach(end -> refers(table, end.columns(), end.target()));
+        require(
+                table.ends().isEmpty()
+                        || (table.ends().size() == 2
+                                && table.references().isEmpty()
+                                && table.ends().stream()
+                                        .flatMap(end -> end.columns().stream())
+                                        .collect(Collectors.toSet())
+                                        .equals(Set.copyOf(table.key()))),
+                table,
+                "an edge type has two 'ends' whose columns are its key, and no 'references'",
+                "map the table to a node type");
+    }
+
+    private void named(TableMap table, String type) {
+        require(types.add(type), table, "the type %s occurs twice".formatted(type), "rename one");
+    }
+
+    private void mapped(TableMap table, List<String> columns) {
+        columns.forEach(name ->
+                require(
+                        table.column(name).flatMap(TableMap.Column::property).isPresent(),
+                        table,
+                        "a key needs the column %s, which is missing or left out".formatted(name),
+                        "correct the mapping"));
+    }
+
+    private void refers(TableMap table, List<String> columns, String name) {
+        mapped(table, columns);
+        TableMap target = tables.get(name);
+        require(
+                target != null && target.ends().isEmpty() && target.key().size() == columns.size(),
+                table,
+                "%s refers to %s, which is no node type with such a key".formatted(columns, name),
+                "correct the mapping");
+    }
+
+    private void require(boolean holds, TableMap table, String problem, String fix) {
+        if (!holds) {
+            problems.add(new Violation(table.table(), problem, fix));
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package dev.hedgerow.connectors.postgres;
+
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.connectors.jdbc.Dialect;
+import dev.hedgerow.connectors.jdbc.JdbcDatabase;
+import dev.hedgerow.connectors.jdbc.SqlSession;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Violation;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Maintains the publication and the replication slot, which have the same name unless the address
+ * names a publication.
+ */
+public final class PostgresConnector implements Connector.Followable {
+    static final Duration CATALOG_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(10);
+
+    private final PostgresServer server;
+    private final Environment environment;
+
+    public PostgresConnector(PostgresServer server, Environment environment) {
+        this.server = server;
+        this.environment = environment;
+    }
+
+    @Override
+    public Database open() {
+        SqlSession session = begin();
+        return session.handTo(_ -> new JdbcDatabase(session, new PostgresDialect()));
+    }
+
+    private SqlSession begin() {
+        SqlSession session = server.connect(QUERY_TIMEOUT);
+        return session.handTo(connection -> {
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            connection.setReadOnly(true);
+            connection.setAutoCommit(false);
+            return session;
+        });
+    }
+
+    @Override
+    public List<Violation> obstacles(List<TableMap> tables, Optional<Database.Tenant> tenant) {
+        try (SqlSession session = server.connect(CATALOG_TIMEOUT)) {
+            List<Violation> found =
+                    new ReplicationCatalog(session).obstacles(tables, tenant, server.publication());
+            if (found.isEmpty()) {
+                // only the server knows every way to have the right to replicate
+                server.replicate(_ -> {}).close();
+            }
+            return found;
+        }
+    }
+
+    /**
+     * A temporary slot exports the state at exactly one LSN. The shared slot is older, so it has
+     * everything after it.
+     */
+    @Override
+    public Snapshot snapshot(String slot, List<TableMap> tables, Runnable beforeNewSlot) {
+        record Exported(long position, String name) {}
+        List<String> relations = prepare(slot, tables, beforeNewSlot);
+        try (SqlSession exporter = server.replicate(_ -> {})) {
+            String temporary =
+                    "hedgerow_snapshot_" + new Ids(environment).body().toLowerCase(Locale.ROOT);
+            Exported exported =
+                    exporter.query(
+                                    "CREATE_REPLICATION_SLOT "
+                                            + temporary
+                                            + " TEMPORARY LOGICAL pgoutput EXPORT_SNAPSHOT",
+                                    row ->
+                                            new Exported(
+                                                    ReplicationCatalog.lsn(row.getString(2)),
+                                                    row.getString(3)))
+                            .getFirst();
+            SqlSession session = begin();
+            return session.handTo(_ -> {
+                session.execute("SET TRANSACTION SNAPSHOT '" + exported.name() + "'");
+                // the log has all rows, so a policy that hides some must be an error
+                session.execute("SET row_security = off");
+                var catalog = new ReplicationCatalog(session);
+                catalog.lockUnchanged(relations);
+                var layouts = new TreeMap<>(catalog.layouts(server.publication().orElse(slot)));
+                layouts.keySet()
+                        .retainAll(
+                                tables.stream().map(TableMap::table).collect(Collectors.toSet()));
+                return new Snapshot(
+                        new JdbcDatabase(session, new PostgresDialect()),
+                        new ChangeLog.Start(exported.position(), layouts));
+            });
+        }
+    }
+
+    /**
+     * Returns the tables as SQL. The publication must be older than the slot, which decodes with
+     * the catalog of its time.
+     */
+    private List<String> prepare(String slot, List<TableMap> tables, Runnable beforeNewSlot) {
+        try (SqlSession session = server.connect(CATALOG_TIMEOUT)) {
+            var _ = session.query("SELECT pg_advisory_lock(hashtext(?))", _ -> true, slot);
+            var catalog = new ReplicationCatalog(session);
+            Set<String> names = tables.stream().map(TableMap::table).collect(Collectors.toSet());
+            List<Dialect.Relation> relations =
+                    new PostgresDialect()
+                            .tables(session).stream()
+                                    .filter(each -> names.contains(each.name()))
+                                    .toList();
+            String publication = server.publication().orElse(slot);
+            boolean isLost = catalog.extent(slot, publication).isEmpty();
+            if (isLost) {
+                beforeNewSlot.run();
+                dropSlot(session, slot);
+            }
+            if (server.publication().isEmpty()) {
+                publish(session, slot, relations);
+            }
+            if (isLost) {
+                var _ =
+                        session.query(
+                                "SELECT pg_create_logical_replication_slot(?, 'pgoutput')",
+                                _ -> true,
+                                slot);
+            }
+            return relations.stream().map(Dialect.Relation::sql).toList();
+        }
+    }
+
+    private static void publish(
+            SqlSession session, String publication, List<Dialect.Relation> relations) {
+        if (session.query("SELECT FROM pg_publication WHERE pubname = ?", _ -> true, publication)
+                .isEmpty()) {
+            session.execute(
+                    "CREATE PUBLICATION "
+                            + publication
+                            + " WITH (publish_via_partition_root = true)");
+        }
+        Set<String> published = new ReplicationCatalog(session).layouts(publication).keySet();
+        relations.stream()
+                .filter(each -> !published.contains(each.name()))
+                .forEach(each ->
+                        session.execute(
+                                "ALTER PUBLICATION " + publication + " ADD TABLE " + each.sql()));
+    }
+
+    private static void dropSlot(SqlSession session, String slot) {
+        new ReplicationCatalog(session).evictReader(slot);
+        var _ =
+                session.query(
+                        "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = ?",
+                        _ -> true,
+                        slot);
+    }
+
+    @Override
+    public ChangeLog log(String slot) {
+        return new ReplicationStream(server, slot, environment.clock());
+    }
+
+    @Override
+    public void drop(String slot) {
+        try (SqlSession session = server.connect(CATALOG_TIMEOUT)) {
+            var _ = session.query("SELECT pg_advisory_lock(hashtext(?))", _ -> true, slot);
+            dropSlot(session, slot);
+            session.execute("DROP PUBLICATION IF EXISTS " + slot);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.hedgerow.connectors.postgres;
+
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.jdbc.SqlSession;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.ValueType;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyDual;
+import org.postgresql.replication.LogSequenceNumber;
+
+/**
+ * Reads a replication slot. It uses the driver's {@code COPY} and not its {@code
+ * PGReplicationStream}, which hides the keepalives that advance an idle log, and by default
+ * confirms positions on its own.
+ */
+final class ReplicationStream implements ChangeLog {
+    private static final Duration POLL = Duration.ofMillis(5);
+    private static final Duration BUSY_MAX = Duration.ofSeconds(1);
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(90);
+    private static final int DATA_HEADER_BYTES = 25;
+    private static final int STATUS_BYTES = 34;
+
+    private record Sender(SqlSession session, Socket socket, CopyDual copy) {}
+
+    private final PostgresServer server;
+    private final String slot;
+    private final String publication;
+    private final Clock clock;
+
+    /**
+     * A shutdown of the server waits until the slot is confirmed or its reader leaves. It ends this
+     * session first, so the reader does.
+     */
+    private final ReplicationCatalog catalog;
+
+    private @Nullable Sender sender;
+    private PgOutput decoder = new PgOutput(0);
+    private Deadline silence;
+    private long released;
+
+    ReplicationStream(PostgresServer server, String slot, Clock clock) {
+        this.server = server;
+        this.slot = slot;
+        this.publication = server.publication().orElse(slot);
+        this.clock = clock;
+        this.silence = clock.deadline(SILENCE_MAX);
+        this.catalog = new ReplicationCatalog(server.connect(PostgresConnector.CATALOG_TIMEOUT));
+    }
+
+    @Override
+    public Optional<Extent> extent() {
+        return catalog.extent(slot, publication);
+    }
+
+    @Override
+    public Map<String, Layout> layouts() {
+        catalog.session().execute("SET lock_timeout = '50ms'");
+        return catalog.layouts(publication);
+    }
+
+    @Override
+    public void seek(long position) {
+        disconnect();
+        var sockets = new ArrayList<Socket>();
+        SqlSession session = server.replicate(sockets::add);
+        String start =
+                "START_REPLICATION SLOT %s LOGICAL %s (proto_version '1', publication_names '%s')"
+                        .formatted(
+                                slot, LogSequenceNumber.valueOf(position).asString(), publication);
+        sender =
+                session.handTo(connection -> {
+                    catalog.evictReader(slot);
+                    return new Sender(
+                            session,
+                            sockets.getLast(),
+                            connection.unwrap(PGConnection.class).getCopyAPI().copyDual(start));
+                });
+        // the server silently starts later if another reader has confirmed more
+        if (extent().filter(each -> each.oldest() <= position).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.INPUT_OUTPUT, "Another reader has advanced the slot " + slot);
+        }
+        decoder = new PgOutput(position);
+        silence = clock.deadline(SILENCE_MAX);
+        released = 0;
+    }
+
+    @Override
+    public Optional<Entry> poll(Duration wait) {
+        Sender open = Objects.requireNonNull(sender);
+        return open.session().call(_ -> read(open, clock.deadline(wait)));
+    }
+
+    private Optional<Entry> read(Sender open, Deadline idle) throws SQLException, IOException {
+        for (Deadline busy = clock.deadline(BUSY_MAX); !busy.passed(clock); ) {
+            // with TLS, the driver would see bytes in the socket only once a second
+            byte[] bytes = open.copy().readFromCopy(open.socket().getInputStream().available() > 0);
+            if (bytes == null) {
+                if (!open.copy().isActive() || silence.passed(clock)) {
+                    throw new IOException("the replication connection has ended");
+                }
+                if (idle.passed(clock)) {
+                    break;
+                }
+                clock.sleep(POLL);
+                continue;
+            }
+            silence = clock.deadline(SILENCE_MAX);
+            ByteBuffer message = ByteBuffer.wrap(bytes);
+            if (message.get() == 'k') {
+                decoder.keepalive(message.getLong());
+            } else {
+                Optional<Entry> entry = decoder.accept(message.position(DATA_HEADER_BYTES).slice());
+                if (entry.isPresent()) {
+                    return entry;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public long position() {
+        return decoder.position();
+    }
+
+    /** A standby status update, which is also the heartbeat, and asks for a keepalive. */
+    @Override
+    public void release(long position) {
+        Sender open = Objects.requireNonNull(sender);
+        released = Math.max(released, position);
+        byte[] status =
+                ByteBuffer.allocate(STATUS_BYTES)
+                        .put((byte) 'r')
+                        .putLong(position())
+                        .putLong(released)
+                        .putLong(released)
+                        .putLong(0)
+                        .put((byte) 1)
+                        .array();
+        var _ =
+                open.session()
+                        .call(_ -> {
+                            open.copy().writeToCopy(status, 0, status.length);
+                            open.copy().flushCopy();
+                            return status;
+                        });
+    }
+
+    @Override
+    public @Nullable Object value(ValueType type, Object cell) {
+        return PostgresDialect.parse(type, (String) cell);
+    }
+
+    private void disconnect() {
+        if (sender != null) {
+            sender.session().close();
+            sender = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+        catalog.session().close();
+    }
+}

@@ -1,5 +1,0 @@
-/** Catalogs and snapshots over JDBC, and the drivers that the node's operator has added. */
-@NullMarked
-package dev.hedgerow.sources.jdbc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** From the catalog of a database to a mapping, and from a mapping to a schema. */
-@NullMarked
-package dev.hedgerow.sources.mapper;
-
-import org.jspecify.annotations.NullMarked;
