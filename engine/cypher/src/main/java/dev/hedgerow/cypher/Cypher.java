@@ -23,15 +23,12 @@ import dev.hedgerow.cypher.semantic.UsedNames;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
 public final class Cypher {
@@ -65,50 +62,6 @@ public final class Cypher {
                 Procedures.STANDARD.with(CsvProcedure.of(files)).with(EmbedProcedure.of(embedder)));
     }
 
-    /** Computes the vectors of search texts. Thread-safe. */
-    @FunctionalInterface
-    public interface Embedder {
-        /** Has no model. */
-        Embedder NONE =
-                (_, _, _) -> {
-                    throw HedgerowException.of(
-                            Failure.INVALID_REQUEST, "There is no embedding model here.");
-                };
-
-        /**
-         * @param model empty for the default one
-         * @param account its checkpoint fails at the query's deadline
-         */
-        float[] embed(String text, Optional<String> model, ResourceAccount account);
-    }
-
-    /** Where {@code LOAD CSV} reads from. It decides which URLs are allowed. Thread-safe. */
-    @FunctionalInterface
-    public interface CsvSource {
-        /** Allows no URL. */
-        CsvSource NONE =
-                (_, _, _) -> {
-                    throw HedgerowException.of(Failure.FORBIDDEN, "LOAD CSV is not allowed here.");
-                };
-
-        /**
-         * @param account pays for buffers; its checkpoint fails at the query's deadline
-         */
-        Records open(String url, char delimiter, ResourceAccount account);
-
-        /** The records of one file. */
-        interface Records extends AutoCloseable {
-            /**
-             * The fields of the next record, with null for one that is empty and unquoted; null at
-             * the end.
-             */
-            @Nullable List<@Nullable String> next();
-
-            @Override
-            void close();
-        }
-    }
-
     Cypher(Environment environment, Procedures procedures) {
         this.environment = environment;
         this.procedures = procedures;
@@ -119,27 +72,6 @@ public final class Cypher {
         CYPHER,
         /** Edition 2 of OmniGraph's {@code .gq}; the text declares exactly one query. */
         GQ2
-    }
-
-    /**
-     * A query of a {@code .gq} file.
-     *
-     * @param types of its parameters, in the schema language
-     * @param text the declaration alone, which begins at {@code line} and {@code column} of the
-     *     file
-     */
-    public record Declaration(
-            String name,
-            Map<String, String> types,
-            Optional<String> description,
-            boolean isUpdate,
-            String text,
-            int line,
-            int column) {
-        /** The text after as much white space as makes its positions those of the file. */
-        public String placedText() {
-            return "\n".repeat(line - 1) + " ".repeat(column - 1) + text;
-        }
     }
 
     /**

@@ -48,31 +48,6 @@ public final class PreparedQuery {
     }
 
     /**
-     * The changes of a run, counted as Neo4j does: an assignment counts also if the value stays.
-     */
-    public record Counters(
-            long nodesCreated,
-            long nodesDeleted,
-            long relationshipsCreated,
-            long relationshipsDeleted,
-            long propertiesSet,
-            long labelsAdded,
-            long labelsRemoved) {
-        public static final Counters NONE = new Counters(0, 0, 0, 0, 0, 0, 0);
-
-        public Counters plus(Counters other) {
-            return new Counters(
-                    nodesCreated + other.nodesCreated,
-                    nodesDeleted + other.nodesDeleted,
-                    relationshipsCreated + other.relationshipsCreated,
-                    relationshipsDeleted + other.relationshipsDeleted,
-                    propertiesSet + other.propertiesSet,
-                    labelsAdded + other.labelsAdded,
-                    labelsRemoved + other.labelsRemoved);
-        }
-    }
-
-    /**
      * What a run reports besides its rows.
      *
      * @param peakBytes the memory for rows and lists that the query kept at one time, about
@@ -81,29 +56,6 @@ public final class PreparedQuery {
     public record Summary(
             long peakBytes, Counters counters, List<List<@Nullable Object>> plan, Writes writes) {
         public static final Summary EMPTY = new Summary(0, Counters.NONE, List.of(), Writes.NONE);
-    }
-
-    /**
-     * What a transaction has to know about the changes of a run.
-     *
-     * @param bytes their memory, about
-     * @param merged each node and relationship that a {@code MERGE} created, as lists, sets and
-     *     maps that are equal for equal patterns
-     */
-    public record Writes(long bytes, List<Object> merged) {
-        public static final Writes NONE = new Writes(0, List.of());
-    }
-
-    /** A name that the query reads and an open graph does not have. Line and column start at 1. */
-    public record Notification(Kind kind, String message, int line, int column) {
-        /** What the name stands for. */
-        public enum Kind {
-            LABEL,
-            RELATIONSHIP_TYPE,
-            PROPERTY,
-            /** No name, but a {@code USING} that the planner does not follow. */
-            HINT
-        }
     }
 
     /** Runs the parts of a query with {@code IN TRANSACTIONS}. */

@@ -16,21 +16,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the recorded answers of Neo4j cannot show: rules, files, and virtual entities. */
 final class ProceduresTest {
     private final MemoryGraph graph = new MemoryGraph();
     private final AtomicInteger openFiles = new AtomicInteger();
-    private final Cypher cypher =
-            new Cypher(Environment.system(), this::open, Cypher.Embedder.NONE);
+    private final Cypher cypher = new Cypher(Environment.system(), this::open, Embedder.NONE);
 
     /** The URL is the content: records with {@code /} between them. */
-    private Cypher.CsvSource.Records open(String url, char delimiter, ResourceAccount account) {
+    private CsvSource.Records open(String url, char delimiter, ResourceAccount account) {
         Iterator<String> lines = List.of(url.split("/", -1)).iterator();
         var isOpen = new AtomicBoolean(true);
         openFiles.incrementAndGet();
-        return new Cypher.CsvSource.Records() {
+        return new CsvSource.Records() {
             @Override
             public @Nullable List<@Nullable String> next() {
                 return lines.hasNext()
@@ -63,7 +61,7 @@ final class ProceduresTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
+    @org.junit.jupiter.params.provider.CsvSource(
             delimiterString = " # ",
             quoteCharacter = '^',
             textBlock =
@@ -119,7 +117,7 @@ final class ProceduresTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
+    @org.junit.jupiter.params.provider.CsvSource(
             delimiterString = " # ",
             quoteCharacter = '^',
             textBlock =

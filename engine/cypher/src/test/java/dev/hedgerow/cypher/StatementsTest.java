@@ -121,7 +121,7 @@ final class StatementsTest {
                     """)
     void countersAreThoseOfNeo4j(String text, String expected) {
         TestEngine.rows(graph, "CREATE (:A {x: 1, y: 2})-[:R]->()");
-        PreparedQuery.Counters counted =
+        Counters counted =
                 cypher.prepare(text, graph)
                         .execute(graph, Map.of(), TestEngine.LIMITS, _ -> true)
                         .counters();
@@ -134,7 +134,7 @@ final class StatementsTest {
         PreparedQuery query =
                 cypher.prepare("MATCH (n:Persn)-[:R]->() SET n.seen = n.nam, n:New", graph);
         assertThat(query.warnings(graph.vocabulary()))
-                .extracting(PreparedQuery.Notification::message)
+                .extracting(Notification::message)
                 .containsExactly(
                         "The label 'Persn' does not exist; did you mean `Person`?",
                         "The relationship type 'R' does not exist.",
@@ -161,8 +161,8 @@ final class StatementsTest {
 
         for (int run = 0; run < 2; run++) {
             assertThat(query.warnings(graph.vocabulary()))
-                    .extracting(PreparedQuery.Notification::kind)
-                    .containsExactly(PreparedQuery.Notification.Kind.HINT);
+                    .extracting(Notification::kind)
+                    .containsExactly(Notification.Kind.HINT);
         }
     }
 

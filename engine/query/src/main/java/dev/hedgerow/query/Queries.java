@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.columns.SchemaValues;
+import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.embeddings.Model;
@@ -90,12 +91,12 @@ public final class Queries {
             long workingBytes,
             int parallel,
             Duration slow,
-            Cypher.CsvSource csv,
+            CsvSource csv,
             Models models) {
         /** Settings without {@code LOAD CSV} and embedding models. */
         public Settings(
                 long bytes, Optional<Path> files, long workingBytes, int parallel, Duration slow) {
-            this(bytes, files, workingBytes, parallel, slow, Cypher.CsvSource.NONE, Models.NONE);
+            this(bytes, files, workingBytes, parallel, slow, CsvSource.NONE, Models.NONE);
         }
     }
 

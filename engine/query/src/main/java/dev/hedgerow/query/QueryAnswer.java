@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.WriteOutcome;
@@ -30,7 +31,7 @@ public record QueryAnswer(
         Optional<WriteOutcome.Committed> committed,
         double milliseconds,
         Optional<SchemaRule.Command> command,
-        List<PreparedQuery.Notification> warnings) {
+        List<Notification> warnings) {
 
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryAnswer(
@@ -41,7 +42,7 @@ public record QueryAnswer(
             Optional<WriteOutcome.Committed> committed,
             double milliseconds,
             Optional<SchemaRule.Command> command,
-            List<PreparedQuery.Notification> warnings) {
+            List<Notification> warnings) {
         this.version = version;
         this.columns = List.copyOf(columns);
         this.rows = List.copyOf(rows);

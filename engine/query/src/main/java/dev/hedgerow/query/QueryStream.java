@@ -1,6 +1,8 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.Counters;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.ValueSizes;
@@ -64,7 +66,7 @@ public final class QueryStream {
             long rows,
             boolean truncated,
             double milliseconds,
-            PreparedQuery.Counters counters,
+            Counters counters,
             List<List<@Nullable Object>> plan) {
         Summary(long rows, boolean truncated, double milliseconds, PreparedQuery.Summary run) {
             this(rows, truncated, milliseconds, run.counters(), run.plan());
@@ -144,7 +146,7 @@ public final class QueryStream {
     }
 
     /** The names that it reads and the graph lacks. */
-    public List<PreparedQuery.Notification> warnings() {
+    public List<Notification> warnings() {
         return query.warnings(version.data().vocabulary());
     }
 

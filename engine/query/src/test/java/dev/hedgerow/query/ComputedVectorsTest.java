@@ -3,7 +3,7 @@ package dev.hedgerow.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.embeddings.Models;
@@ -103,7 +103,7 @@ final class ComputedVectorsTest {
                                 64 << 20,
                                 2,
                                 Duration.ofDays(1),
-                                Cypher.CsvSource.NONE,
+                                CsvSource.NONE,
                                 models),
                         environment);
         runner = new OperationsRunner(operations, queries.operationTypes(), 2, Failpoints.none());

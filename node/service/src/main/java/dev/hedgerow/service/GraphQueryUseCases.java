@@ -1,6 +1,7 @@
 package dev.hedgerow.service;
 
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Declaration;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -237,11 +238,11 @@ public final class GraphQueryUseCases {
     public Found find(
             Principal principal, String graph, String text, int edition, Optional<String> name) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
-        Cypher.Declaration declaration = GqFiles.select(parse(principal, text, edition), name);
+        Declaration declaration = GqFiles.select(parse(principal, text, edition), name);
         return new Found(open.id(), GqFiles.query(declaration, declaration.placedText()));
     }
 
-    private List<Cypher.Declaration> parse(Principal principal, String text, int edition) {
+    private List<Declaration> parse(Principal principal, String text, int edition) {
         return queries.admit(
                 principal.account(),
                 QueryRequest.Limits.INTERACTIVE.timeout(),
@@ -281,7 +282,7 @@ public final class GraphQueryUseCases {
             int edition,
             Optional<String> key) {
         Graph open = authorizer.commit(principal, "save a query", graph, branch);
-        List<Cypher.Declaration> declarations = parse(principal, text, edition);
+        List<Declaration> declarations = parse(principal, text, edition);
         List<SavedQuery> all =
                 declarations.stream().map(each -> GqFiles.query(each, each.text())).toList();
         QueryValidator.checkRoom(open, branch, all);

@@ -9,8 +9,7 @@ import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,34 +17,61 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The source files of {@code graph} form a directed acyclic graph. Dependencies come from constant
- * pools, because ArchUnit misses inlined constants and {@code permits} clauses.
+ * Limits cycles: the strongly connected components of the top-level classes of a module.
+ * Dependencies come from constant pools, because ArchUnit misses inlined constants and {@code
+ * permits} clauses.
  */
 final class CyclesTest {
-    /** Ends before a {@code $}, so a nested class counts as its top-level class. */
-    private static final Pattern TOP_LEVEL = Pattern.compile("dev/hedgerow/graph/[\\w/]+");
+    private static final int CLASSES_MAX = 20;
 
-    private final Map<String, Set<String>> uses = new TreeMap<>();
-    private final Set<String> visited = new HashSet<>();
-    private final List<String> cycles = new ArrayList<>();
+    /** Ends before a {@code $}, so a nested class counts as its top-level class. */
+    private static final Pattern TOP_LEVEL = Pattern.compile("dev/hedgerow/[\\w/]+");
 
     @Test
     void filesOfGraphHaveNoCycles() throws IOException {
-        try (var files = Files.walk(Repository.file("graphs/graph/target/classes"))) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
-                read(file);
-            }
-        }
-        assertThat(uses.get("dev/hedgerow/graph/Graphs")).contains("dev/hedgerow/graph/Graph");
-
-        uses.keySet().forEach(file -> visit(file, new ArrayList<>()));
-
-        assertThat(cycles).isEmpty();
+        assertThat(cycles("graphs/graph")).isEmpty();
     }
 
-    private void read(Path classFile) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"engine/cypher"})
+    void noCycleExceeds20Classes(String module) throws IOException {
+        List<String> large =
+                cycles(module).stream()
+                        .filter(cycle -> cycle.size() > CLASSES_MAX)
+                        .map(cycle -> cycle.size() + " classes: " + cycle)
+                        .toList();
+
+        assertThat(large)
+                .withFailMessage("cycles in %s:%n%s", module, String.join("\n", large))
+                .isEmpty();
+    }
+
+    @Test
+    void cycleHasTheClassesThatReachEachOther() {
+        var uses =
+                Map.of("a", Set.of("b"), "b", Set.of("c"), "c", Set.of("b", "d"), "d", Set.of("d"));
+
+        assertThat(cycles(uses)).containsExactly(Set.of("b", "c"));
+    }
+
+    private static List<Set<String>> cycles(String module) throws IOException {
+        var uses = new TreeMap<String, Set<String>>();
+        try (var files = Files.walk(Repository.file(module + "/target/classes"))) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+                read(file, uses);
+            }
+        }
+        assertThat(uses.values())
+                .as("classes of %s that use others of it", module)
+                .anyMatch(used -> used.stream().filter(uses::containsKey).count() > 1);
+        return cycles(uses);
+    }
+
+    private static void read(Path classFile, Map<String, Set<String>> uses) throws IOException {
         var model = ClassFile.of().parse(classFile);
         String file = model.thisClass().asInternalName().split("\\$", 2)[0];
         Set<String> used = uses.computeIfAbsent(file, _ -> new TreeSet<>());
@@ -54,18 +80,31 @@ final class CyclesTest {
                 TOP_LEVEL.matcher(text).results().forEach(match -> used.add(match.group()));
             }
         }
-        used.remove(file);
     }
 
-    /** Depth-first search; an edge to a file on the current path closes a cycle. */
-    private void visit(String file, List<String> path) {
-        int start = path.indexOf(file);
-        if (start >= 0) {
-            cycles.add(String.join(" -> ", path.subList(start, path.size())) + " -> " + file);
-        } else if (visited.add(file)) {
-            path.add(file);
-            uses.getOrDefault(file, Set.of()).forEach(used -> visit(used, path));
-            path.removeLast();
+    private static List<Set<String>> cycles(Map<String, Set<String>> uses) {
+        var reached = new TreeMap<String, Set<String>>();
+        uses.keySet().forEach(file -> reached.put(file, reachable(file, uses)));
+        return reached.entrySet().stream()
+                .map(entry -> {
+                    Set<String> component = new TreeSet<>(entry.getValue());
+                    component.removeIf(other ->
+                            !reached.getOrDefault(other, Set.of()).contains(entry.getKey()));
+                    return component;
+                })
+                .filter(component -> component.size() > 1)
+                .distinct()
+                .toList();
+    }
+
+    private static Set<String> reachable(String start, Map<String, Set<String>> uses) {
+        var reached = new TreeSet<String>();
+        var queue = new ArrayDeque<>(List.of(start));
+        while (!queue.isEmpty()) {
+            uses.getOrDefault(queue.remove(), Set.of()).stream()
+                    .filter(reached::add)
+                    .forEach(queue::add);
         }
+        return reached;
     }
 }

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.batch;
 
+import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.PreparedQuery.Transactions;
 import dev.hedgerow.cypher.PreparedQuery.Transactions.Outcome;
 import dev.hedgerow.cypher.ValueSizes;

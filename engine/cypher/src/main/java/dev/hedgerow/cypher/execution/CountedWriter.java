@@ -1,10 +1,10 @@
 package dev.hedgerow.cypher.execution;
 
+import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphWriter;
-import dev.hedgerow.cypher.PreparedQuery;
-import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.ResourceAccount.PackedList;
 import java.util.ArrayList;
@@ -98,8 +98,8 @@ public final class CountedWriter implements GraphWriter {
         return relationship;
     }
 
-    PreparedQuery.Writes writes() {
-        return new PreparedQuery.Writes(reserved, merged);
+    Writes writes() {
+        return new Writes(reserved, merged);
     }
 
     private Object end(long node) {

@@ -1,12 +1,12 @@
 package dev.hedgerow.cypher.execution;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
-import dev.hedgerow.cypher.PreparedQuery;
-import dev.hedgerow.cypher.PreparedQuery.Counters;
 import dev.hedgerow.cypher.ValueVector;
+import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.RegularExpressions;
 import dev.hedgerow.cypher.value.Budget;
@@ -182,8 +182,8 @@ public final class Execution {
         return writer;
     }
 
-    public PreparedQuery.Writes writes() {
-        return writer == null ? PreparedQuery.Writes.NONE : writer.writes();
+    public Writes writes() {
+        return writer == null ? Writes.NONE : writer.writes();
     }
 
     public Counters counters() {

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.gq;
 
-import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.Declaration;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.value.Budget;
@@ -14,14 +14,14 @@ public final class GqFile {
     private GqFile() {}
 
     /** The queries of a text. This checks only the syntax, and takes linear time. */
-    public static List<Cypher.Declaration> declarations(String text) {
+    public static List<Declaration> declarations(String text) {
         return new FileParser(text).declarations().stream().map(GqFile::declaration).toList();
     }
 
-    private static Cypher.Declaration declaration(Syntax.Declaration query) {
+    private static Declaration declaration(Syntax.Declaration query) {
         var types = new LinkedHashMap<String, String>();
         query.parameters().forEach(each -> types.put(each.variable().text(), each.type()));
-        return new Cypher.Declaration(
+        return new Declaration(
                 query.name().text(),
                 types,
                 Optional.of(String.join("\n", query.description())).filter(text -> !text.isEmpty()),

@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.procedure;
 
-import dev.hedgerow.cypher.Cypher.CsvSource;
+import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;

@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.procedure;
 
-import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Embedder;
 import dev.hedgerow.cypher.VectorValue;
 import java.util.Optional;
 
@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class EmbedProcedure {
     private EmbedProcedure() {}
 
-    public static Procedure of(Cypher.Embedder embedder) {
+    public static Procedure of(Embedder embedder) {
         return Procedure.reading(
                 "hedgerow.embed(text: STRING, model?: STRING) YIELD vector: ANY",
                 "The vector of a search text, from an embedding model of the node. Null for null.",

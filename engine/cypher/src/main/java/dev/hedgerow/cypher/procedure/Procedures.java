@@ -1,6 +1,6 @@
 package dev.hedgerow.cypher.procedure;
 
-import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Embedder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public interface Procedures {
                             RuleProcedures.all(),
                             SearchProcedures.all(),
                             WriteProcedures.all(),
-                            List.of(NodeMerge.PROCEDURE, EmbedProcedure.of(Cypher.Embedder.NONE)),
+                            List.of(NodeMerge.PROCEDURE, EmbedProcedure.of(Embedder.NONE)),
                             PathProcedures.all())
                     .flatMap(List::stream)
                     .sorted(Comparator.comparing(Procedure::name))

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.semantic;
 
 import dev.hedgerow.cypher.GraphVocabulary;
-import dev.hedgerow.cypher.PreparedQuery.Notification;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.kernel.SpellingSuggester;
 import java.util.ArrayList;

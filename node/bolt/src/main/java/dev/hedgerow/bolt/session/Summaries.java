@@ -1,5 +1,7 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.cypher.Counters;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import java.util.ArrayList;
@@ -29,10 +31,9 @@ final class Summaries {
     }
 
     /** The counters that are not 0. */
-    static Map<String, Object> statistics(
-            PreparedQuery.Counters counters, Optional<Command> applied) {
+    static Map<String, Object> statistics(Counters counters, Optional<Command> applied) {
         var statistics = new LinkedHashMap<String, Object>();
-        if (counters.equals(PreparedQuery.Counters.NONE) && applied.isEmpty()) {
+        if (counters.equals(Counters.NONE) && applied.isEmpty()) {
             return statistics;
         }
         statistics.put("nodes-created", counters.nodesCreated());
@@ -63,7 +64,7 @@ final class Summaries {
         return statistics;
     }
 
-    static Map<String, Object> notification(PreparedQuery.Notification warning, String cypher) {
+    static Map<String, Object> notification(Notification warning, String cypher) {
         String name =
                 switch (warning.kind()) {
                     case LABEL -> "UnknownLabelWarning";
@@ -71,7 +72,7 @@ final class Summaries {
                     case PROPERTY -> "UnknownPropertyKeyWarning";
                     case HINT -> "HintNotFollowedWarning";
                 };
-        boolean isHint = warning.kind() == PreparedQuery.Notification.Kind.HINT;
+        boolean isHint = warning.kind() == Notification.Kind.HINT;
         int offset = 0;
         for (int line = 1; line < warning.line(); line++) {
             offset = cypher.indexOf('\n', offset) + 1;

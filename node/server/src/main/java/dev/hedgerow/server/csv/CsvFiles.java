@@ -1,6 +1,6 @@
 package dev.hedgerow.server.csv;
 
-import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
@@ -27,7 +27,7 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the URLs of {@code LOAD CSV}. Thread-safe. */
-public final class CsvFiles implements Cypher.CsvSource {
+public final class CsvFiles implements CsvSource {
     /** Files that the queries of a node can have open together. */
     static final int OPEN_MAX = 128;
 

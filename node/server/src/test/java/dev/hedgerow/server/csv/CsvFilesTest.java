@@ -3,7 +3,7 @@ package dev.hedgerow.server.csv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -161,7 +161,7 @@ final class CsvFilesTest {
                         .toList();
         assertThatThrownBy(() -> read(files, "file:///long"))
                 .hasMessageContaining("Try again later");
-        open.forEach(Cypher.CsvSource.Records::close);
+        open.forEach(CsvSource.Records::close);
         assertThat(read(files, "file:///long")).isNotEmpty();
     }
 

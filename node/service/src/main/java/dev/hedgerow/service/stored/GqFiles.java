@@ -1,6 +1,7 @@
 package dev.hedgerow.service.stored;
 
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Declaration;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -19,7 +20,7 @@ public final class GqFiles {
     /**
      * @throws HedgerowException INVALID_REQUEST for an edition other than 2; CYPHER_INVALID
      */
-    public static List<Cypher.Declaration> parse(String text, int edition) {
+    public static List<Declaration> parse(String text, int edition) {
         if (edition != 2) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -32,7 +33,7 @@ public final class GqFiles {
     }
 
     /** The declaration with a name, or without a name the only one. */
-    public static Cypher.Declaration select(List<Cypher.Declaration> all, Optional<String> name) {
+    public static Declaration select(List<Declaration> all, Optional<String> name) {
         if (name.isEmpty() && all.size() > 1) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -46,7 +47,7 @@ public final class GqFiles {
                     String wanted = "%.100s".formatted(name.orElse(""));
                     String fix =
                             SpellingSuggester.fix(
-                                    wanted, all.stream().map(Cypher.Declaration::name).toList());
+                                    wanted, all.stream().map(Declaration::name).toList());
                     return HedgerowException.of(
                             Failure.NOT_FOUND,
                             "The file has no query '%s'%s"
@@ -57,7 +58,7 @@ public final class GqFiles {
     /**
      * @param text the declaration's own, or its placed text for errors with positions in the file
      */
-    public static SavedQuery query(Cypher.Declaration declaration, String text) {
+    public static SavedQuery query(Declaration declaration, String text) {
         return new SavedQuery(
                 declaration.name(),
                 declaration.isUpdate() ? Kind.MUTATION : Kind.SAVED,

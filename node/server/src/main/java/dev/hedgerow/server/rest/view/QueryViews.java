@@ -3,7 +3,7 @@ package dev.hedgerow.server.rest.view;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cypher.NodeValue;
-import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.query.Freshness;
@@ -183,7 +183,7 @@ public final class QueryViews {
     }
 
     private static Optional<List<String>> warnings(
-            List<String> behind, List<PreparedQuery.Notification> warnings) {
+            List<String> behind, List<Notification> warnings) {
         return behind.isEmpty() && warnings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

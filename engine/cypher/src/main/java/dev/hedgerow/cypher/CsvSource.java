@@ -1,0 +1,34 @@
+package dev.hedgerow.cypher;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Where {@code LOAD CSV} reads from. It decides which URLs are allowed. Thread-safe. */
+@FunctionalInterface
+public interface CsvSource {
+    /** Allows no URL. */
+    CsvSource NONE =
+            (_, _, _) -> {
+                throw HedgerowException.of(Failure.FORBIDDEN, "LOAD CSV is not allowed here.");
+            };
+
+    /**
+     * @param account pays for buffers; its checkpoint fails at the query's deadline
+     */
+    Records open(String url, char delimiter, ResourceAccount account);
+
+    /** The records of one file. */
+    interface Records extends AutoCloseable {
+        /**
+         * The fields of the next record, with null for one that is empty and unquoted; null at the
+         * end.
+         */
+        @Nullable List<@Nullable String> next();
+
+        @Override
+        void close();
+    }
+}

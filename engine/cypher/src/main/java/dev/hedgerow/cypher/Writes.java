@@ -1,0 +1,14 @@
+package dev.hedgerow.cypher;
+
+import java.util.List;
+
+/**
+ * What a transaction has to know about the changes of a run.
+ *
+ * @param bytes their memory, about
+ * @param merged each node and relationship that a {@code MERGE} created, as lists, sets and maps
+ *     that are equal for equal patterns
+ */
+public record Writes(long bytes, List<Object> merged) {
+    public static final Writes NONE = new Writes(0, List.of());
+}
