@@ -905,6 +905,24 @@ export interface KeyPage {
     next?: string;
 }
 
+/** The fields of a form for `LOAD`. */
+export interface LoadForm {
+    on?: string;
+    message?: string;
+    mode?: "merge" | "replace" | "insert" | "sync";
+    /** Previews the load. Nothing is written. */
+    preview?: boolean;
+    /** Words for null in CSV files, separated by commas. An empty field is always null. */
+    nulls?: string;
+    /** Such as `Airport=airports.csv` */
+    node?: string[];
+    /** Such as `Route=flights.csv:from=origin,to=destination,flights=count` */
+    edge?: string[];
+    /** The names of JSONL files */
+    rows?: string[];
+    file: string[];
+}
+
 /** A request to load the last proposal. */
 export interface LoadImport {
     graph: string;

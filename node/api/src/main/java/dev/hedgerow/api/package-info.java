@@ -1,9 +1,10 @@
 /**
- * The requests and responses of the REST API, as records that server and Java client share.
+ * The REST API: its endpoints, and their requests and responses as records that server and Java
+ * client share.
  *
- * <p>These records are the only description of the JSON bodies. The schemas in {@code openapi.yaml}
- * and the console's TypeScript types are generated from them, with their Javadoc as descriptions
- * (decision 0017). After a change, {@code GeneratedFilesTest} names the command that does it.
+ * <p>This is the only description of the API. All of {@code openapi.yaml} and the console's
+ * TypeScript types are generated from it, with the Javadoc as descriptions (decisions 0017 and
+ * 0099). After a change, {@code GeneratedFilesTest} names the command that does it.
  *
  * <p>A component is required unless it is {@code Optional}, {@code Nullable} or {@code NON_EMPTY}.
  * Absent values are left out of the JSON. The client reads an absent string or list as empty.

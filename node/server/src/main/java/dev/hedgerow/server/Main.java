@@ -12,8 +12,8 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.HttpServer;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.Routes;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.mcp.McpRoute;
@@ -373,8 +373,8 @@ public final class Main {
     }
 
     private Routes routes(PrometheusMeterRegistry meters) {
-        List<Route> rest = gateway.routes();
-        var routes = new ArrayList<Route>(rest);
+        List<HttpRoute> rest = gateway.routes();
+        var routes = new ArrayList<HttpRoute>(rest);
         routes.add(gateway.link());
         routes.add(new McpRoute(rest, restContext::authenticate, buildVersion(), world).route());
         routes.addAll(

@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What the JSON Schema of a record component says beyond its Java type. It describes the API and
- * does not validate: the routes and use cases do.
+ * What the JSON Schema of a record component says beyond its Java type. The server enforces the
+ * bounds and the default of an integer query parameter. The rest only describes the API: the routes
+ * and use cases validate.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

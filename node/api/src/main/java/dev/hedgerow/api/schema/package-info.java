@@ -1,4 +1,4 @@
-/** Annotations that add to the OpenAPI schemas which are generated from the records. */
+/** Annotations that say what the Java type of a record component does not. */
 @NullMarked
 package dev.hedgerow.api.schema;
 

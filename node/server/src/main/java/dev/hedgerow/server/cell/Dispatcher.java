@@ -1,7 +1,16 @@
 package dev.hedgerow.server.cell;
 
 import dev.hedgerow.api.Automation;
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Directory;
 import dev.hedgerow.cells.Placement;
@@ -10,117 +19,113 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
-import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.rest.GraphRoutes;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Reply;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.FleetUseCases;
 import dev.hedgerow.service.Principal;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** Says for each route which cells answer it. */
+/** Takes a call to the cells that answer it, by the {@link Endpoint.Site} of its endpoint. */
 final class Dispatcher {
-    /** What belongs to the node that is asked, or to its cell. */
-    private static final List<String> OF_NODE =
-            List.of(
-                    "/v1/cluster",
-                    "/v1/ranges",
-                    "/v1/backup",
-                    "/v1/restores",
-                    "/v1/keys",
-                    "/v1/tables",
-                    "/v1/session",
-                    "/v1/tokens/self",
-                    "/v1/queries/slow",
-                    "/v1/sources/plan");
 
     private final FleetUseCases fleet;
     private final GraphProxy proxy;
     private final FleetLists lists;
 
+    /** Endpoints whose site needs more than the parameters to find, or a merge of answers. */
+    private final Map<Endpoint<?, ?>, Function<Visit, Reply>> special = new HashMap<>();
+
     Dispatcher(FleetUseCases fleet, GraphProxy proxy, FleetLists lists) {
         this.fleet = fleet;
         this.proxy = proxy;
         this.lists = lists;
+        addOwners();
+        addLists();
     }
 
-    static boolean isOfNode(Route route) {
-        return OF_NODE.stream().anyMatch(route.path()::startsWith);
+    private void addOwners() {
+        special.put(GraphEndpoints.CREATE_GRAPH, this::create);
+        special.put(
+                GraphEndpoints.LOAD_DUMP,
+                visit ->
+                        mayCreate(visit)
+                                ? create(visit, visit.call().parameter("graph"), Requirements.NONE)
+                                : visit.here());
+        special.put(
+                StorageEndpoints.UNDELETE_GRAPH,
+                visit -> ofNamed(visit, AccessLevel.ADMINISTER, Named.DELETED));
+        special.put(
+                GraphEndpoints.RENAME_GRAPH,
+                visit -> ofNamed(visit, AccessLevel.WRITE, Named.LIVE));
+        special.put(GraphEndpoints.DELETE_GRAPH, this::delete);
+        special.put(AutomationEndpoints.START_OPERATIONS, this::startOperations);
+        special.put(AutomationEndpoints.PUT_WEBHOOK, this::putWebhook);
+    }
+
+    private void addLists() {
+        special.put(GraphEndpoints.LIST_GRAPHS, lists::graphs);
+        special.put(
+                StorageEndpoints.LIST_DELETED_GRAPHS,
+                visit -> lists.complete(visit, "graphs", "id"));
+        special.put(FleetEndpoints.LIST_INSTANCES, visit -> lists.partial(visit, "instances"));
+        special.put(FleetEndpoints.LIST_VOLUMES, visit -> lists.partial(visit, "volumes"));
+        special.put(OperationEndpoints.LIST_OPERATIONS, lists::operations);
+        special.put(
+                QueryEndpoints.LIST_QUERIES, visit -> lists.complete(visit, "queries", "since"));
+        special.put(
+                AutomationEndpoints.LIST_WEBHOOKS,
+                visit -> lists.complete(visit, "webhooks", "name"));
+        special.put(
+                SourceEndpoints.LIST_SOURCES,
+                visit -> ofGraph(visit, () -> lists.complete(visit, "sources", "graph")));
+        special.put(
+                OperationEndpoints.WATCH_ALL,
+                visit -> visit.hops() > 0 ? ofGraph(visit, visit::here) : lists.events(visit));
+        special.put(SchemaEndpoints.PLAN_SCHEMAS, lists::schemaPlans);
     }
 
     Reply dispatch(Visit visit) {
-        Call call = visit.call();
-        String path = visit.route().path();
-        return switch (visit.route().method() + " " + path) {
-            case "POST /v1/graphs" -> create(visit);
-            case "PUT /v1/graphs/{graph}/dump" ->
-                    mayCreate(visit)
-                            ? create(visit, RestContext.graph(call), Requirements.NONE)
-                            : visit.here();
-            case "POST /v1/graphs/{graph}/undelete" ->
-                    ofNamed(visit, AccessLevel.ADMINISTER, Named.DELETED);
-            case "POST /v1/graphs/{graph}/rename" -> ofNamed(visit, AccessLevel.WRITE, Named.LIVE);
-            case "DELETE /v1/graphs/{graph}" ->
-                    ofNamed(
-                            visit,
-                            AccessLevel.ADMINISTER,
-                            RestContext.flag(call, "purge") ? Named.EITHER : Named.LIVE);
-            case "GET /v1/graphs" -> lists.graphs(visit);
-            case "GET /v1/deleted-graphs" -> lists.complete(visit, "graphs", "id");
-            case "GET /v1/instances" -> lists.partial(visit, "instances");
-            case "GET /v1/volumes" -> lists.partial(visit, "volumes");
-            case "GET /v1/operations" -> lists.operations(visit);
-            case "GET /v1/queries" -> lists.complete(visit, "queries", "since");
-            case "GET /v1/webhooks" -> lists.complete(visit, "webhooks", "name");
-            case "GET /v1/sources" ->
-                    ofGraph(visit, () -> lists.complete(visit, "sources", "graph"));
-            case "GET /v1/events" ->
-                    visit.hops() > 0 ? ofGraph(visit, visit::here) : lists.events(visit);
-            case "POST /v1/schema/plan" -> lists.schemaPlans(visit);
-            case "POST /v1/operations" ->
-                    together(
-                            visit,
-                            call
-                                    .allowQueryParameters()
-                                    .body(Automation.StartOperations.class)
-                                    .tasks()
-                                    .stream()
-                                    .map(Automation.Task::graph)
-                                    .toList());
-            case "PUT /v1/webhooks/{name}" -> putWebhook(visit);
-            case "DELETE /v1/queries/{id}",
-                    "DELETE /v1/webhooks/{name}",
-                    "POST /v1/webhooks/{name}/test" ->
-                    lists.wherever(visit);
-            default -> byPath(visit, path);
+        return special.getOrDefault(visit.endpoint(), this::bySite).apply(visit);
+    }
+
+    private Reply bySite(Visit visit) {
+        return switch (visit.endpoint().site()) {
+            case NODE -> visit.here();
+            case OWNER ->
+                    visit.endpoint().path().contains("{graph}")
+                            ? proxy.atOwner(visit, visit.call().parameter("graph"))
+                            : ofGraph(visit, visit::here);
+            case OPERATION -> ofOperation(visit);
+            case CONTROL -> proxy.inCell(visit, Cell.CONTROL);
+            case ALL_CELLS -> lists.wherever(visit);
         };
     }
 
-    private Reply byPath(Visit visit, String path) {
-        if (path.startsWith("/v1/graphs/{graph}")) {
-            return proxy.atOwner(visit, RestContext.graph(visit.call()));
-        }
-        if (path.startsWith("/v1/imports/")) {
-            return ofGraph(visit, visit::here);
-        }
-        if (path.startsWith("/v1/operations/{operation}")) {
-            int cell =
-                    new OperationId(visit.call().allowQueryParameters().parameter("operation"))
-                            .cell();
-            return fleet.link()
-                            .topology()
-                            .peer(cell)
-                            .or(() -> fleet.link().refresh().peer(cell))
-                            .isPresent()
-                    ? proxy.inCell(visit, cell)
-                    : visit.here();
-        }
-        return proxy.inCell(visit, Cell.CONTROL);
+    private Reply ofOperation(Visit visit) {
+        int cell =
+                new OperationId(visit.call().allowQueryParameters().parameter("operation")).cell();
+        boolean isKnown =
+                fleet.link()
+                        .topology()
+                        .peer(cell)
+                        .or(() -> fleet.link().refresh().peer(cell))
+                        .isPresent();
+        return isKnown ? proxy.inCell(visit, cell) : visit.here();
+    }
+
+    private Reply delete(Visit visit) {
+        boolean purges = Parameters.flag("purge", visit.call().given("purge"));
+        return ofNamed(visit, AccessLevel.ADMINISTER, purges ? Named.EITHER : Named.LIVE);
     }
 
     private Reply ofGraph(Visit visit, Supplier<Reply> otherwise) {
@@ -141,7 +146,7 @@ final class Dispatcher {
             return visit.here();
         }
         Graph.CreateGraph body = visit.call().allowQueryParameters().body(Graph.CreateGraph.class);
-        return create(visit, body.name(), CellRoutes.requirements(body.placement()));
+        return create(visit, body.name(), GraphRoutes.requirements(body.placement()));
     }
 
     private Reply create(Visit visit, String name, Requirements wanted) {
@@ -163,7 +168,7 @@ final class Dispatcher {
     }
 
     private Reply ofNamed(Visit visit, AccessLevel needed, Named meant) {
-        String graph = RestContext.graph(visit.call());
+        String graph = visit.call().parameter("graph");
         return visit.principal().right().includes(needed)
                 ? changeCatalog(visit, graph, 200, () -> cellOf(visit.principal(), graph, meant))
                 : visit.here();
@@ -224,7 +229,9 @@ final class Dispatcher {
     }
 
     /** One transaction needs its graphs in one store. */
-    private Reply together(Visit visit, List<String> graphs) {
+    private Reply startOperations(Visit visit) {
+        var body = visit.call().allowQueryParameters().body(Automation.StartOperations.class);
+        List<String> graphs = body.tasks().stream().map(Automation.Task::graph).toList();
         if (graphs.stream().distinct().count() > 1
                 && graphs.stream()
                                 .distinct()

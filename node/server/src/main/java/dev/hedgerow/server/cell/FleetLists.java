@@ -1,6 +1,16 @@
 package dev.hedgerow.server.cell;
 
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
+import dev.hedgerow.api.NoParameters;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
+import dev.hedgerow.api.OperationEndpoints.WatchAllRequest;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.FanOut;
@@ -9,11 +19,12 @@ import dev.hedgerow.cells.Topology;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.LocalRequests;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Reply;
 import dev.hedgerow.service.FleetUseCases;
 import dev.hedgerow.service.Principal;
 import java.time.Duration;
@@ -39,25 +50,25 @@ import tools.jackson.databind.json.JsonMapper;
  * named in the page, or fails it.
  */
 final class FleetLists {
-    private static final int PAGE_MAX = 1_000;
+
+    private static final int RECENT = 50;
     private static final Duration POLL = Duration.ofSeconds(1);
     private final RestContext context;
     private final FleetUseCases fleet;
     private final GraphProxy proxy;
-    private final LocalRequests json = new LocalRequests(List.of());
-    private final List<Route> routes;
+    private final LocalRequests json;
     private final Environment environment;
 
     FleetLists(
             RestContext context,
             FleetUseCases fleet,
             GraphProxy proxy,
-            List<Route> routes,
+            List<HttpRoute> routes,
             Environment environment) {
         this.context = context;
         this.fleet = fleet;
         this.proxy = proxy;
-        this.routes = routes;
+        this.json = new LocalRequests(routes);
         this.environment = environment;
     }
 
@@ -114,7 +125,7 @@ final class FleetLists {
         int limit =
                 Set.of("queries", "webhooks").contains(field)
                         ? Integer.MAX_VALUE
-                        : RestContext.limit(visit.call());
+                        : limit(visit.call());
         return Reply.ok(
                 merge(
                         requireAll(pages(visit, cells())).values(),
@@ -135,12 +146,7 @@ final class FleetLists {
             String field,
             Comparator<String> order) {
         Map<String, Object> page =
-                merge(
-                        pages.answers().values(),
-                        field,
-                        "id",
-                        order,
-                        RestContext.limit(visit.call()));
+                merge(pages.answers().values(), field, "id", order, limit(visit.call()));
         if (!pages.failures().isEmpty()) {
             page.put("silentCells", pages.failures().keySet().stream().map(this::name).toList());
         }
@@ -182,7 +188,7 @@ final class FleetLists {
      * a cell that could know better.
      */
     Reply operations(Visit visit) {
-        Call call = visit.call();
+        HttpCall call = visit.call();
         if (call.given("table").isPresent()) {
             return visit.here();
         }
@@ -219,16 +225,23 @@ final class FleetLists {
                         proxy.atOwner(
                                 get(
                                         visit,
-                                        "/v1/events",
-                                        Map.of("graph", graph),
-                                        Map.of("last-event-id", position.orElse(""))),
+                                        OperationEndpoints.WATCH_ALL,
+                                        new WatchAllRequest(Optional.of(graph), position)),
                                 graph));
     }
 
     /** No watch spans cells, so this polls. */
     private Reply operationEvents(Visit visit) {
         var _ = context.caller(visit.call().allowQueryParameters("graph"));
-        Visit list = get(visit, "/v1/operations", Map.of("limit", "50"));
+        Visit list =
+                get(
+                        visit,
+                        OperationEndpoints.LIST_OPERATIONS,
+                        new ListOperationsRequest(
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                PageRequest.first(RECENT)));
         return Reply.events(events -> {
             Set<JsonNode> sent = Set.of();
             while (events.open()) {
@@ -250,31 +263,34 @@ final class FleetLists {
         });
     }
 
-    private Visit get(Visit visit, String path, Map<String, String> query) {
-        return get(visit, path, query, Map.of());
+    /** Another request of the same caller. */
+    private <Q> Visit get(Visit visit, Endpoint<Q, ?> endpoint, Q request) {
+        return get(visit, endpoint, request, visit.hops());
     }
 
-    private Visit get(
-            Visit visit, String path, Map<String, String> query, Map<String, String> more) {
-        var headers = new HashMap<>(more);
-        headers.put("authorization", "Bearer " + visit.secret());
-
+    private <Q> Visit get(Visit visit, Endpoint<Q, ?> endpoint, Q request, int hops) {
         return new Visit(
-                route(path),
-                json.get(path, Map.of(), query, headers),
+                endpoint,
+                call -> context.serve(endpoint, call),
+                json.call(endpoint, request, Map.of("authorization", "Bearer " + visit.secret())),
                 visit.principal(),
                 visit.secret(),
-                visit.hops());
+                hops);
+    }
+
+    private static int limit(HttpCall call) {
+        return Parameters.integer(
+                "limit", call.given("limit"), 1, PageRequest.LIMIT_MAX, PageRequest.FIRST.limit());
     }
 
     /** The registry says which graphs there are, and their cells how they are. */
     Reply graphs(Visit visit) {
-        Call call = visit.call().allowQueryParameters("match", "limit", "after", "sort");
+        HttpCall call = visit.call().allowQueryParameters("match", "limit", "after", "sort");
         var _ = context.caller(call);
         if (!call.given("sort").orElse("name").equals("name")) {
             return ranked(visit);
         }
-        int limit = RestContext.limit(call);
+        int limit = limit(call);
         List<Placement> rows =
                 fleet.graphs(
                         visit.principal(),
@@ -307,9 +323,11 @@ final class FleetLists {
     }
 
     private Reply ranked(Visit visit) {
-        Call call = visit.call();
-        int limit = RestContext.limit(call);
-        int from = call.intParameter("after", 0, Integer.MAX_VALUE - limit - 1, 0);
+        HttpCall call = visit.call();
+        int limit = limit(call);
+        int from =
+                Parameters.integer(
+                        "after", call.given("after"), 0, Integer.MAX_VALUE - limit - 1, 0);
         var tops = gather(cells(), cell -> top(visit, cell, from + limit + 1));
         List<Graph> page =
                 tops.answers().values().stream()
@@ -330,21 +348,18 @@ final class FleetLists {
     }
 
     private List<Graph> top(Visit visit, int cell, int count) {
-        Call call = visit.call();
+        HttpCall call = visit.call();
         var graphs = new ArrayList<Graph>();
         for (Optional<String> next = Optional.of("0");
                 next.isPresent() && graphs.size() < count; ) {
-            var query =
-                    Map.of(
-                            "sort",
-                            call.given("sort").orElseThrow(),
-                            "match",
-                            call.given("match").orElse("*"),
-                            "after",
-                            next.get(),
-                            "limit",
-                            Integer.toString(Math.min(PAGE_MAX, count - graphs.size())));
-            Graph.Page page = ask(get(visit, "/v1/graphs", query), cell, Graph.Page.class);
+            var request =
+                    new ListGraphsRequest(
+                            call.given("match"),
+                            call.given("sort"),
+                            new PageRequest(
+                                    Math.min(PageRequest.LIMIT_MAX, count - graphs.size()), next));
+            Graph.Page page =
+                    ask(get(visit, GraphEndpoints.LIST_GRAPHS, request), cell, Graph.Page.class);
             graphs.addAll(page.graphs());
             next = page.next();
         }
@@ -434,7 +449,10 @@ final class FleetLists {
 
     Set<Integer> holdersOfWebhook(Visit visit, String name) {
         Map<Integer, JsonNode> pages =
-                requireAll(pages(get(visit, "/v1/webhooks", Map.of()), cells()));
+                requireAll(
+                        pages(
+                                get(visit, AutomationEndpoints.LIST_WEBHOOKS, NoParameters.NONE),
+                                cells()));
         pages.values()
                 .removeIf(page ->
                         page.path("webhooks")
@@ -443,30 +461,9 @@ final class FleetLists {
         return pages.keySet();
     }
 
-    private Route route(String path) {
-        return routes.stream()
-                .filter(each -> each.method().equals("GET") && each.path().equals(path))
-                .findFirst()
-                .orElseThrow();
-    }
-
     /** A graph as its owner shows it. */
     Reply show(Visit visit, String id, int status) {
-        Call call =
-                json.get(
-                        "/v1/graphs/" + id,
-                        Map.of("graph", id),
-                        Map.of(),
-                        Map.of("authorization", "Bearer " + visit.secret()));
-        Reply reply =
-                proxy.atOwner(
-                        new Visit(
-                                route("/v1/graphs/{graph}"),
-                                call,
-                                visit.principal(),
-                                visit.secret(),
-                                0),
-                        id);
+        Reply reply = proxy.atOwner(get(visit, GraphEndpoints.SHOW_GRAPH, new OfGraph(id), 0), id);
         return new Reply.Bytes(status, json.content(reply), "application/json", Map.of());
     }
 

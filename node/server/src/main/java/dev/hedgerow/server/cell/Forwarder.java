@@ -1,5 +1,6 @@
 package dev.hedgerow.server.cell;
 
+import dev.hedgerow.api.OperationEndpoints;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Router;
@@ -7,9 +8,10 @@ import dev.hedgerow.cells.Topology;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Problems;
+import dev.hedgerow.server.route.Reply;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -122,7 +124,7 @@ final class Forwarder {
     }
 
     private Reply forward(Visit visit, Router.Hop hop, Topology.Peer peer, Cell.Member member) {
-        Call call = visit.call();
+        HttpCall call = visit.call();
         if (call.isConsumed()) {
             throw HedgerowException.of(Failure.UNAVAILABLE, "the upload must be sent again");
         }
@@ -130,7 +132,10 @@ final class Forwarder {
         HttpRequest.Builder request = request(visit, hop, member);
         CellClient.Exchange exchange =
                 client.open(
-                        peer, member, visit.principal(), visit.route().path().equals("/v1/events"));
+                        peer,
+                        member,
+                        visit.principal(),
+                        visit.endpoint().equals(OperationEndpoints.WATCH_ALL));
         boolean isRelayed = false;
         try {
             HttpResponse<InputStream> response = exchange.send(request, false);
@@ -178,11 +183,11 @@ final class Forwarder {
     }
 
     private static HttpRequest.Builder request(Visit visit, Router.Hop hop, Cell.Member member) {
-        Call call = visit.call();
+        HttpCall call = visit.call();
         try {
             HttpRequest.Builder request =
                     HttpRequest.newBuilder(URI.create(member.url() + call.target()))
-                            .method(visit.route().method(), body(visit));
+                            .method(visit.endpoint().method(), body(visit));
             call.headers()
                     .forEach((name, value) -> {
                         if (!OWN.contains(name)) {
@@ -199,11 +204,11 @@ final class Forwarder {
     }
 
     private static HttpRequest.BodyPublisher body(Visit visit) {
-        Call call = visit.call();
+        HttpCall call = visit.call();
         if (!call.hasBody()) {
             return HttpRequest.BodyPublishers.noBody();
         }
-        return visit.route().isUpload()
+        return !visit.endpoint().uploads().isEmpty()
                 ? HttpRequest.BodyPublishers.ofInputStream(call::stream)
                 : HttpRequest.BodyPublishers.ofByteArray(call.bytes());
     }

@@ -1,14 +1,16 @@
 package dev.hedgerow.server.cell;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.Handler;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.route.Reply;
 import dev.hedgerow.service.FleetUseCases;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,13 +31,12 @@ public final class Gateway {
             Set.of(Failure.GRAPH_NOT_FOUND, Failure.OPERATION_NOT_FOUND, Failure.MOVED);
     private final RestContext context;
     private final Environment environment;
-    private final List<Route> local;
+
     private volatile @Nullable Dispatcher dispatcher;
 
     public Gateway(RestContext context, Environment environment) {
         this.context = context;
         this.environment = environment;
-        this.local = context.routes();
     }
 
     /** Must be called before the context opens. */
@@ -44,22 +46,22 @@ public final class Gateway {
                         fleet, new Forwarder(fleet.link(), client, meters), new Ids(environment));
         dispatcher =
                 new Dispatcher(
-                        fleet, proxy, new FleetLists(context, fleet, proxy, local, environment));
+                        fleet, proxy, new FleetLists(context, fleet, proxy, routes(), environment));
     }
 
     /** The REST API of the whole fleet. */
-    public List<Route> routes() {
-        return local.stream()
-                .map(route ->
-                        Dispatcher.isOfNode(route)
-                                ? route
-                                : route.with(call -> handle(route, call)))
+    public List<HttpRoute> routes() {
+        return Stream.concat(
+                        RestContext.endpoints().stream()
+                                .map(endpoint ->
+                                        HttpRoute.of(endpoint, call -> handle(endpoint, call))),
+                        context.sessions().routes().stream())
                 .toList();
     }
 
     /** The calls between cells, which are no part of the API. */
-    public Route link() {
-        return Route.post(
+    public HttpRoute link() {
+        return HttpRoute.post(
                 CellClient.RPC_PATH + "{method}",
                 call -> {
                     String method = call.parameter("method");
@@ -76,11 +78,15 @@ public final class Gateway {
                 });
     }
 
-    private Reply handle(Route route, Call call) {
+    private Reply handle(Endpoint<?, ?> endpoint, HttpCall call) {
+        Handler local = received -> context.serve(endpoint, received);
+        if (endpoint.site() == Endpoint.Site.NODE) {
+            return local.handle(call);
+        }
         CellLink link = context.useCases().fleet().link();
         if (!link.topology().isDistributed()) {
             try {
-                return route.handler().handle(call);
+                return local.handle(call);
             } catch (HedgerowException e) {
                 // another member can have added the first cell since the last heartbeat
                 if (!MAYBE_ELSEWHERE.contains(e.failure())
@@ -93,13 +99,18 @@ public final class Gateway {
         Optional<String> ticket = call.header(CellClient.TICKET);
         ticket.ifPresent(link::authenticate);
         if (ticket.isPresent() && call.header(Forwarder.GRAPH).isEmpty()) {
-            return route.handler().handle(call);
+            return local.handle(call);
         }
         int hops =
                 ticket.flatMap(_ -> call.header(Forwarder.HOPS)).map(Integer::parseInt).orElse(0);
         return Objects.requireNonNull(dispatcher)
                 .dispatch(
                         new Visit(
-                                route, call, context.anyCaller(call), context.secret(call), hops));
+                                endpoint,
+                                local,
+                                call,
+                                context.anyCaller(call),
+                                context.secret(call),
+                                hops));
     }
 }

@@ -3,9 +3,10 @@ package dev.hedgerow.server.cell;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Threads;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.EventSink;
-import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.EventSink;
+import dev.hedgerow.server.route.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class GraphEvents {
      * @param part the stream of one graph from a position
      */
     static Reply merge(
-            Call call,
+            HttpCall call,
             Threads threads,
             Consumer<String> check,
             BiFunction<String, Optional<String>, Reply> part) {

@@ -1,26 +1,21 @@
 package dev.hedgerow.server.cell;
 
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.cells.Router;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.route.Reply;
 import dev.hedgerow.service.FleetUseCases;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Takes a call to the cell that has its graph, and repeats it when the graph moves away under it.
  */
 final class GraphProxy {
-    /**
-     * These routes can fail with MOVED after their commit, so only a key makes their repetition
-     * safe.
-     */
-    private static final Pattern READS_AFTER_COMMIT =
-            Pattern.compile("/v1/graphs/\\{graph}/(?!query$|mutate$|find$|search$|.*/run$).*");
 
     private final Ids ids;
     private final FleetUseCases fleet;
@@ -42,8 +37,7 @@ final class GraphProxy {
     }
 
     Reply atOwner(Visit visit, String graph) {
-        if (!visit.route().method().equals("GET")
-                && READS_AFTER_COMMIT.matcher(visit.route().path()).matches()) {
+        if (readsAfterCommit(visit.endpoint())) {
             visit.call().assignKey(ids.body());
         }
         Reply reply =
@@ -61,6 +55,16 @@ final class GraphProxy {
                                     write.accept(step(visit, graph));
                                     return reply;
                                 }));
+    }
+
+    /**
+     * Such a write can fail with MOVED after its commit, so only a key makes its repetition safe.
+     */
+    private static boolean readsAfterCommit(Endpoint<?, ?> endpoint) {
+        return endpoint.effect() != Endpoint.Effect.READ
+                && endpoint.path().contains("/{graph}/")
+                && !endpoint.equals(RowEndpoints.MUTATE)
+                && !Visit.QUERIES.contains(endpoint);
     }
 
     private Reply persistently(Visit visit, String graph, Supplier<Reply> request) {

@@ -1,36 +1,47 @@
 package dev.hedgerow.server.cell;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.StoredQueryEndpoints;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.Handler;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.route.Reply;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
-import java.util.regex.Pattern;
+import java.util.Set;
 
 /**
  * An authenticated call on its way through the fleet.
  *
+ * @param local answers it on this node
  * @param secret the caller's token, also if a cookie has brought it
  * @param hops 0 on the node to which the client is connected
  */
-record Visit(Route route, Call call, Principal principal, String secret, int hops) {
-    private static final Pattern READS =
-            Pattern.compile(".*/(query/check|find|search|compare|preview|plan)");
-    private static final Pattern QUERIES = Pattern.compile(".*/(query|run)");
+record Visit(
+        Endpoint<?, ?> endpoint,
+        Handler local,
+        HttpCall call,
+        Principal principal,
+        String secret,
+        int hops) {
+
+    /** They write only if their text does. */
+    static final Set<Endpoint<?, ?>> QUERIES =
+            Set.of(
+                    QueryEndpoints.QUERY,
+                    StoredQueryEndpoints.RUN_GRAPH_QUERY,
+                    StoredQueryEndpoints.RUN_GQ);
 
     /**
      * Whether the call cannot change anything, so that it can be repeated. It can parse the body.
      */
     boolean isRead() {
-        if (!route.method().equals("POST")) {
-            return route.method().equals("GET");
-        }
-        return READS.matcher(route.path()).matches()
-                || (QUERIES.matcher(route.path()).matches()
+        return endpoint.effect() == Endpoint.Effect.READ
+                || (QUERIES.contains(endpoint)
                         && (!principal.right().includes(AccessLevel.WRITE)
-                                || (route.path().endsWith("/query") && isReadOnly())));
+                                || (endpoint.equals(QueryEndpoints.QUERY) && isReadOnly())));
     }
 
     private boolean isReadOnly() {
@@ -43,7 +54,7 @@ record Visit(Route route, Call call, Principal principal, String secret, int hop
     }
 
     Reply here() {
-        return route.handler().handle(call);
+        return local.handle(call);
     }
 
     /** Without the secret, so that it is in no message or log. */

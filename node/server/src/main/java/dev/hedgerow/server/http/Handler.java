@@ -1,10 +1,12 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.server.route.Reply;
+
 /**
  * Code that handles the requests to one route. It may block. An exception becomes a problem
  * document.
  */
 @FunctionalInterface
 public interface Handler {
-    Reply handle(Call call);
+    Reply handle(HttpCall call);
 }

@@ -10,6 +10,9 @@ import dev.hedgerow.server.http.limit.ConnectionTracker;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Problems;
+import dev.hedgerow.server.route.Reply;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -149,7 +152,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             admissionControl.acquire();
             entered = true;
             reservation.join(memory, "");
-            Call call = call(request, found, reservation);
+            HttpCall call = call(request, found, reservation);
             writer.write(found.route().handler().handle(call), reservation);
         } catch (HedgerowException e) {
             writeProblem(writer, e, request);
@@ -197,7 +200,7 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                         "There is no route %s: /openapi.yaml lists all routes".formatted(path)));
     }
 
-    private Call call(Request request, Routes.Match.Found found, Reservation reservation) {
+    private HttpCall call(Request request, Routes.Match.Found found, Reservation reservation) {
         Map<String, String> headers = new LinkedHashMap<>();
         for (HttpField field : request.getHeaders()) {
             headers.putIfAbsent(field.getName().toLowerCase(Locale.ROOT), field.getValue());
@@ -212,11 +215,12 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                                         : "http",
                                 request.getHttpURI().getAuthority());
         var head =
-                new Call.Head(request.getMethod(), request.getHttpURI().getPath(), headers, origin);
-        return new Call(
+                new HttpCall.Head(
+                        request.getMethod(), request.getHttpURI().getPath(), headers, origin);
+        return new HttpCall(
                 head,
                 found.parameters(),
-                Call.parsed(query == null ? "" : query),
+                HttpCall.parsed(query == null ? "" : query),
                 new RequestContent(request, json, settings, reservation, clock));
     }
 

@@ -1,12 +1,19 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Form;
+import dev.hedgerow.server.route.Problems;
+import dev.hedgerow.server.route.Reply;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Requests to the routes of this process without a connection. They pass the same checks as others,
@@ -18,60 +25,46 @@ public final class LocalRequests {
     private final Routes routes;
     private final JsonBodies json = new JsonBodies(DEPTH_MAX);
 
-    public LocalRequests(List<Route> routes) {
+    public LocalRequests(List<HttpRoute> routes) {
         this.routes = new Routes(routes);
-    }
-
-    /**
-     * A request.
-     *
-     * @param path encoded, with the query after a question mark
-     * @param headers with names in lower case
-     * @param body written as JSON; none for a request without a body
-     */
-    public record LocalRequest(
-            String method, String path, Map<String, String> headers, Optional<Object> body) {
-        public LocalRequest {
-            headers = Map.copyOf(headers);
-        }
     }
 
     /**
      * Returns the JSON object of the response.
      *
+     * @param headers with names in lower case
      * @throws HedgerowException the failure that would be a problem document
      */
-    public Map<String, Object> send(LocalRequest request) {
-        int question = request.path().indexOf('?');
-        String path = question < 0 ? request.path() : request.path().substring(0, question);
-        String query = question < 0 ? "" : request.path().substring(question + 1);
-        if (!(routes.match(request.method(), path)
-                instanceof Routes.Match.Found(Route route, Map<String, String> parameters))) {
-            throw new IllegalArgumentException(
-                    "There is no route %s %s".formatted(request.method(), path));
-        }
-        var head = new Call.Head(request.method(), path, request.headers(), "");
-        byte[] body = request.body().map(json::bytes).orElseGet(() -> new byte[0]);
-        var call =
-                new Call(
-                        head,
-                        parameters,
-                        Call.parsed(query),
-                        new LocalContent(body, request.body().isPresent()));
-        return json.object(content(route.handler().handle(call)));
+    public <Q> Map<String, Object> send(
+            Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers) {
+        RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
+        Routes.Match.Found found = find(endpoint, encoded);
+        return json.object(content(found.route().handler().handle(call(found, encoded, headers))));
     }
 
-    /** A call without a body, for the handler of a route. */
-    public Call get(
-            String path,
-            Map<String, String> parameters,
-            Map<String, String> query,
-            Map<String, String> headers) {
-        return new Call(
-                new Call.Head("GET", path, headers, ""),
-                parameters,
-                query,
-                new LocalContent(new byte[0], false));
+    /** The call that {@link #send} would pass to the handler. */
+    public <Q> HttpCall call(Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers) {
+        RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
+        return call(find(endpoint, encoded), encoded, headers);
+    }
+
+    private Routes.Match.Found find(Endpoint<?, ?> endpoint, RequestFormat.Encoded request) {
+        if (routes.match(endpoint.method(), request.path()) instanceof Routes.Match.Found found) {
+            return found;
+        }
+        throw Call.invalid("A name in the path %s is empty".formatted(request.path()));
+    }
+
+    private HttpCall call(
+            Routes.Match.Found found, RequestFormat.Encoded request, Map<String, String> headers) {
+        var all = new LinkedHashMap<>(headers);
+        request.headers().forEach((name, value) -> all.put(name.toLowerCase(Locale.ROOT), value));
+        byte[] body = request.body().map(json::bytes).orElseGet(() -> new byte[0]);
+        return new HttpCall(
+                new HttpCall.Head(found.route().method(), request.path(), all, ""),
+                found.parameters(),
+                HttpCall.parsed(request.query()),
+                new LocalContent(body, request.body().isPresent()));
     }
 
     /**
@@ -100,7 +93,7 @@ public final class LocalRequests {
         return json.object(json.bytes(Problems.document(failure)));
     }
 
-    private final class LocalContent implements Call.Content {
+    private final class LocalContent implements HttpCall.Content {
         private final byte[] body;
         private final boolean present;
 

@@ -7,11 +7,15 @@ import dev.hedgerow.kernel.JsonSize;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Form;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.MultiPart;
 import org.eclipse.jetty.http.MultiPartConfig;
 import org.eclipse.jetty.http.MultiPartFormData;
 import org.eclipse.jetty.io.Content;
@@ -19,7 +23,7 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the body of a Jetty request within the limits. */
-final class RequestContent implements Call.Content {
+final class RequestContent implements HttpCall.Content {
     private static final int PARTS_MAX = 1000;
     private static final int FIELD_BYTES_MAX = 16 << 10;
     private static final int PART = 64 << 10;
@@ -133,11 +137,40 @@ final class RequestContent implements Call.Content {
                         .build();
         try {
             Content.Source body = Content.Source.from(stream());
-            return Form.of(MultiPartFormData.getParts(body, request, type, config), filePart);
+            return form(MultiPartFormData.getParts(body, request, type, config), filePart);
         } catch (RuntimeException e) {
             // otherwise Jetty requests the form again after the call, and fails
             request.removeAttribute(MultiPartFormData.class.getName());
             throw unreadable(e);
+        }
+    }
+
+    private static Form form(MultiPartFormData.Parts parts, String filePart) {
+        var form = new Form(parts::close);
+        try {
+            for (MultiPart.Part part : parts) {
+                String name = part.getName();
+                String file = part.getFileName();
+                if (filePart.equals(name)) {
+                    if (file == null || file.isEmpty()) {
+                        throw Call.invalid(
+                                "A part '%s' of the form has no file name".formatted(name));
+                    }
+                    form.add(
+                            new Form.File(
+                                    file,
+                                    part.getLength(),
+                                    () ->
+                                            Content.Source.asInputStream(
+                                                    part.createContentSource())));
+                } else if (name != null) {
+                    form.add(name, part.getContentAsString(StandardCharsets.UTF_8));
+                }
+            }
+            return form;
+        } catch (RuntimeException e) {
+            form.close();
+            throw e;
         }
     }
 

@@ -13,21 +13,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds routes by method and path. */
 public final class Routes {
-    private final List<Route> all;
+    private final List<HttpRoute> all;
     private final Place root = new Place();
 
     /** Creates the table. Two routes with the same method and path are a bug. */
-    public Routes(List<Route> all) {
+    public Routes(List<HttpRoute> all) {
         this.all = List.copyOf(all);
         this.all.forEach(this::add);
     }
 
     /** All routes in the given order. */
-    public List<Route> all() {
+    public List<HttpRoute> all() {
         return all;
     }
 
-    private void add(Route route) {
+    private void add(HttpRoute route) {
         Place place = root;
         for (String segment : route.segments()) {
             place =
@@ -35,7 +35,7 @@ public final class Routes {
                             ? place.parameter(segment.substring(1, segment.length() - 1))
                             : place.literals.computeIfAbsent(segment, _ -> new Place());
         }
-        Route other = place.routes.put(route.method(), route);
+        HttpRoute other = place.routes.put(route.method(), route);
         assert other == null : route.method() + " " + route.path() + " has two routes";
     }
 
@@ -56,7 +56,7 @@ public final class Routes {
             place = next;
         }
         // every resource with GET also has HEAD, RFC 9110, 9.1
-        Route route = place.routes.get(method.equals("HEAD") ? "GET" : method);
+        HttpRoute route = place.routes.get(method.equals("HEAD") ? "GET" : method);
         if (route != null) {
             return new Match.Found(route, parameters);
         }
@@ -98,7 +98,7 @@ public final class Routes {
 
     /** The result of matching a path and a method. */
     sealed interface Match {
-        record Found(Route route, Map<String, String> parameters) implements Match {}
+        record Found(HttpRoute route, Map<String, String> parameters) implements Match {}
 
         record NoMethod(Set<String> allowed) implements Match {}
 
@@ -107,7 +107,7 @@ public final class Routes {
 
     private static final class Place {
         final Map<String, Place> literals = new TreeMap<>();
-        final Map<String, Route> routes = new TreeMap<>();
+        final Map<String, HttpRoute> routes = new TreeMap<>();
         @Nullable Place any;
         String name = "";
 

@@ -2,9 +2,9 @@
  * The HTTP server, which knows nothing of graphs: routing, streaming responses, limits, problem
  * documents and graceful shutdown.
  *
- * <p>A {@link dev.hedgerow.server.http.Route} maps a method and a path to a {@link
- * dev.hedgerow.server.http.Handler}. It converts a {@link dev.hedgerow.server.http.Call} to a
- * {@link dev.hedgerow.server.http.Reply} on a virtual thread and may block. {@code HttpServer}
+ * <p>A {@link dev.hedgerow.server.http.HttpRoute} maps a method and a path to a {@link
+ * dev.hedgerow.server.http.Handler}. It converts a {@link dev.hedgerow.server.http.HttpCall} to a
+ * {@link dev.hedgerow.server.route.Reply} on a virtual thread and may block. {@code HttpServer}
  * serves the routes with Jetty, whose few threads only read headers, write data that is ready, and
  * answer probes.
  *

@@ -11,12 +11,13 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Status;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.service.BranchUseCases;
 import dev.hedgerow.service.GraphUseCases;
+import dev.hedgerow.service.OperationUseCases;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.ReviewUseCases;
 import dev.hedgerow.service.RowUseCases;
 import dev.hedgerow.service.SchemaUseCases;
-import dev.hedgerow.service.UseCases;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ import java.util.function.LongConsumer;
 public final class ImportLoad {
     private static final Duration CHECK = Duration.ofSeconds(1);
 
-    private final UseCases useCases;
+    private final Target target;
     private final Principal principal;
     private final ImportFolder folder;
     private final Request request;
@@ -54,9 +55,17 @@ public final class ImportLoad {
      */
     public record Loaded(RowUseCases.NamedResult written, Optional<String> review) {}
 
-    public ImportLoad(
-            UseCases useCases, Principal principal, ImportFolder folder, Request request) {
-        this.useCases = useCases;
+    /** The use cases through which an import reads and changes a graph. */
+    public record Target(
+            GraphUseCases graphs,
+            BranchUseCases branches,
+            SchemaUseCases schemas,
+            RowUseCases rows,
+            ReviewUseCases reviews,
+            OperationUseCases operations) {}
+
+    public ImportLoad(Target target, Principal principal, ImportFolder folder, Request request) {
+        this.target = target;
         this.principal = principal;
         this.folder = folder;
         this.request = request;
@@ -66,7 +75,7 @@ public final class ImportLoad {
     public Loaded create() {
         return folder.load(proposal -> {
             GraphUseCases.Summary created =
-                    useCases.graphs()
+                    target.graphs()
                             .create(
                                     principal,
                                     request.graph(),
@@ -75,7 +84,7 @@ public final class ImportLoad {
                                     Requirements.NONE,
                                     Optional.empty());
             try {
-                return useCases.branches()
+                return target.branches()
                         .asImport(
                                 principal,
                                 request.graph(),
@@ -85,7 +94,7 @@ public final class ImportLoad {
                                                 load(proposal, Branch.MAIN, progress),
                                                 Optional.empty()));
             } catch (RuntimeException | Error e) {
-                useCases.graphs().discard(principal, created);
+                target.graphs().discard(principal, created);
                 throw e;
             }
         });
@@ -96,7 +105,7 @@ public final class ImportLoad {
         return folder.load(proposal -> {
             String branch = request.branch();
             var _ =
-                    useCases.branches()
+                    target.branches()
                             .create(
                                     principal,
                                     request.graph(),
@@ -104,7 +113,7 @@ public final class ImportLoad {
                                     ViewAddress.MAIN,
                                     Optional.empty());
             try {
-                return useCases.branches()
+                return target.branches()
                         .asImport(
                                 principal,
                                 request.graph(),
@@ -130,14 +139,14 @@ public final class ImportLoad {
         return new Loaded(
                 written,
                 Optional.of(
-                        useCases.reviews()
+                        target.reviews()
                                 .open(principal, request.graph(), review, Optional.empty())
                                 .review()
                                 .id()));
     }
 
     private void delete(String branch) {
-        var _ = useCases.branches().delete(principal, request.graph(), branch, Optional.empty());
+        var _ = target.branches().delete(principal, request.graph(), branch, Optional.empty());
     }
 
     private void migrate(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
@@ -149,12 +158,12 @@ public final class ImportLoad {
                         Optional.empty(),
                         Optional.empty());
         Optional<OperationId> operation =
-                useCases.schemas().apply(principal, request.graph(), schema).operation();
+                target.schemas().apply(principal, request.graph(), schema).operation();
         if (operation.isEmpty()) {
             return;
         }
         OperationId id = operation.get();
-        try (Store.Watch watch = useCases.operations().watch(principal, id)) {
+        try (Store.Watch watch = target.operations().watch(principal, id)) {
             Status status = status(id);
             while (!(status instanceof Status.Ended)) {
                 folder.checkOpen();
@@ -172,7 +181,7 @@ public final class ImportLoad {
     }
 
     private Status status(OperationId id) {
-        return useCases.operations().show(principal, id).operation().status();
+        return target.operations().show(principal, id).operation().status();
     }
 
     private RowUseCases.NamedResult load(
@@ -198,7 +207,7 @@ public final class ImportLoad {
                                 request.progress().at(rows, bytes);
                             },
                             LoadRequest.Mode.MERGE);
-            return useCases.rows().load(principal, request.graph(), load);
+            return target.rows().load(principal, request.graph(), load);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The converted rows cannot be read");
         } finally {

@@ -1,7 +1,14 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,9 +65,12 @@ final class GraphResources {
             return new Page(List.of(), Optional.empty());
         }
         Map<String, Object> page =
-                call.get(
-                        "/v1/graphs",
-                        Map.of("limit", Optional.of(String.valueOf(LISTED)), "after", after));
+                call.send(
+                        GraphEndpoints.LIST_GRAPHS,
+                        new ListGraphsRequest(
+                                Optional.empty(),
+                                Optional.empty(),
+                                new PageRequest(LISTED, after)));
         return new Page(
                 ReadTools.list(page, "graphs").stream()
                         .map(each -> String.valueOf(((Map<?, ?>) each).get("name")))
@@ -73,9 +83,12 @@ final class GraphResources {
             throw HedgerowException.of(
                     Failure.NOT_FOUND, "There is no such resource: expected " + TEMPLATE);
         }
-        return String.valueOf(
-                call.get("/v1/graphs/%s/schema".formatted(uri.substring(PREFIX.length())), Map.of())
-                        .get("text"));
+        var request =
+                new ShowSchemaRequest(
+                        URLDecoder.decode(uri.substring(PREFIX.length()), StandardCharsets.UTF_8),
+                        Optional.empty(),
+                        false);
+        return String.valueOf(call.send(SchemaEndpoints.SHOW_SCHEMA, request).get("text"));
     }
 
     String prompt(Task task, Map<String, ?> arguments) {

@@ -1,10 +1,10 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.server.http.Call;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.LocalRequests;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.route.Reply;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson3.JacksonMcpJsonMapper;
@@ -32,8 +32,8 @@ public final class McpRoute {
     private static final Map<String, String> NAMED =
             Map.of("tools/call", "name", "prompts/get", "name", "resources/read", "uri");
 
-    private final List<Route> routes;
-    private final Consumer<Call> authentication;
+    private final List<HttpRoute> routes;
+    private final Consumer<HttpCall> authentication;
     private final String version;
     private final Environment environment;
     private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
@@ -44,8 +44,8 @@ public final class McpRoute {
      * @param authentication fails for a call without a valid token
      */
     public McpRoute(
-            List<Route> routes,
-            Consumer<Call> authentication,
+            List<HttpRoute> routes,
+            Consumer<HttpCall> authentication,
             String version,
             Environment environment) {
         this.routes = List.copyOf(routes);
@@ -56,8 +56,8 @@ public final class McpRoute {
 
     private record Servers(CurrentServer current, ClassicServer classic) {}
 
-    public Route route() {
-        return Route.post(PATH, this::answer);
+    public HttpRoute route() {
+        return HttpRoute.post(PATH, this::answer);
     }
 
     /** Two first requests can each create servers, which are equal. */
@@ -77,7 +77,7 @@ public final class McpRoute {
         return known;
     }
 
-    private Reply answer(Call call) {
+    private Reply answer(HttpCall call) {
         authentication.accept(call);
         String text = new String(call.bytes(), StandardCharsets.UTF_8);
         var caller = new ToolSet.Caller(call.token().orElseThrow(), call.key(), call.origin());
@@ -122,7 +122,7 @@ public final class McpRoute {
     }
 
     /** Headers let proxies route requests, so they must say the same as the body. */
-    private static Optional<String> mismatch(Call call, JsonRpc.JSONRPCRequest request) {
+    private static Optional<String> mismatch(HttpCall call, JsonRpc.JSONRPCRequest request) {
         Map<?, ?> params = request.params() instanceof Map<?, ?> map ? map : Map.of();
         if (!call.header("mcp-method").filter(request.method()::equals).isPresent()) {
             return Optional.of("The header Mcp-Method must be " + request.method());

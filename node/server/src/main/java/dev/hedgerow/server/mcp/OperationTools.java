@@ -1,5 +1,16 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
+import dev.hedgerow.api.OperationEndpoints.OfOperation;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Release;
+import dev.hedgerow.api.ReleaseEndpoints;
+import dev.hedgerow.api.ReleaseEndpoints.AcquireLockRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ChangeReleaseRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ReleaseLockRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -20,6 +31,7 @@ final class OperationTools {
     private static final int WAIT_SECONDS = 20;
     private static final int LISTED_MAX = 50;
     private static final int LEASE_SECONDS = 300;
+    private static final String LOCK_TOKEN = "lock_token";
 
     private final Clock clock;
 
@@ -40,15 +52,13 @@ final class OperationTools {
 
     private static ToolAnswer inFlight(ToolCall call) {
         Map<String, Object> page =
-                call.get(
-                        "/v1/operations",
-                        Map.of(
-                                "state",
-                                Optional.of("in-flight"),
-                                "graph",
+                call.send(
+                        OperationEndpoints.LIST_OPERATIONS,
+                        new ListOperationsRequest(
                                 call.optional("graph"),
-                                "limit",
-                                Optional.of(String.valueOf(LISTED_MAX))));
+                                Optional.empty(),
+                                Optional.of("in-flight"),
+                                PageRequest.first(LISTED_MAX)));
         var operations = new ArrayList<Map<String, Object>>();
         for (Object each : ReadTools.list(page, "operations")) {
             operations.add(
@@ -66,23 +76,23 @@ final class OperationTools {
     }
 
     private ToolAnswer operation(ToolCall call) {
-        String path = "/v1/operations/" + ToolCall.encoded(call.text("id"));
+        var id = new OfOperation(call.text("id"));
         Map<String, Object> operation =
                 switch (call.optional("action").orElse("show")) {
-                    case "cancel" -> call.post(path + "/cancel", Map.of());
-                    case "wait" -> awaited(call, path);
-                    default -> call.get(path, Map.of());
+                    case "cancel" -> call.send(OperationEndpoints.CANCEL_OPERATION, id);
+                    case "wait" -> awaited(call, id);
+                    default -> call.send(OperationEndpoints.SHOW_OPERATION, id);
                 };
         return new Content(described(operation));
     }
 
-    private Map<String, Object> awaited(ToolCall call, String path) {
+    private Map<String, Object> awaited(ToolCall call, OfOperation id) {
         Deadline deadline =
                 clock.deadline(Duration.ofSeconds(call.number("seconds", WAIT_SECONDS)));
-        Map<String, Object> operation = call.get(path, Map.of());
+        Map<String, Object> operation = call.send(OperationEndpoints.SHOW_OPERATION, id);
         while (!hasEnded(operation) && !deadline.passed(clock)) {
             clock.sleep(BETWEEN_READS);
-            operation = call.get(path, Map.of());
+            operation = call.send(OperationEndpoints.SHOW_OPERATION, id);
         }
         return operation;
     }
@@ -100,48 +110,56 @@ final class OperationTools {
 
     private static ToolAnswer release(ToolCall call) {
         String action = call.text("action");
-        String path = call.ofGraph("/release");
+
         return switch (action) {
-            case "status" -> status(call.get(path, Map.of("branch", call.optional("branch"))));
+            case "status" ->
+                    status(
+                            call.send(
+                                    ReleaseEndpoints.SHOW_RELEASE,
+                                    new ShowReleaseRequest(call.graph(), call.optional("branch"))));
             case "lock" -> lock(call);
             case "unlock" -> unlock(call);
             case "prepare" -> prepare(call);
-            default ->
-                    status(
-                            call.post(
-                                    path,
-                                    Map.of(
-                                            "action",
-                                            Optional.of(action),
-                                            "branch",
-                                            call.optional("branch"),
-                                            "commit",
-                                            call.optional("commit"))));
+            default -> {
+                var body =
+                        new Release.ChangeRelease(
+                                action,
+                                call.optional("branch"),
+                                call.optional("commit"),
+                                Optional.empty());
+                yield status(
+                        call.send(
+                                ReleaseEndpoints.CHANGE_RELEASE,
+                                new ChangeReleaseRequest(
+                                        call.graph(), call.optional(LOCK_TOKEN), body)));
+            }
         };
     }
 
     private static ToolAnswer lock(ToolCall call) {
+        var body =
+                new Release.AcquireLock(
+                        call.optional("holder"),
+                        Optional.of(1000L * call.number("seconds", LEASE_SECONDS)));
         Map<String, Object> lock =
-                call.post(
-                        call.ofGraph("/lock"),
-                        Map.of(
-                                "holder",
-                                call.optional("holder"),
-                                "leaseMs",
-                                Optional.of(1000L * call.number("seconds", LEASE_SECONDS))));
+                call.send(
+                        ReleaseEndpoints.ACQUIRE_LOCK,
+                        new AcquireLockRequest(call.graph(), call.optional(LOCK_TOKEN), body));
         var content = ReadTools.fields(lock, "graph", "held");
-        content.put("lock_token", lock.get("token"));
+        content.put(LOCK_TOKEN, lock.get("token"));
         return new Content(content);
     }
 
     /** Without a token, the route would break the lock of another holder. */
     private static ToolAnswer unlock(ToolCall call) {
-        if (call.optional("lock_token").isEmpty()) {
+        if (call.optional(LOCK_TOKEN).isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "The action unlock needs the lock_token that the action lock returned");
         }
-        return new Content(ReadTools.fields(call.delete(call.ofGraph("/lock")), "graph"));
+        var request = new ReleaseLockRequest(call.graph(), call.optional(LOCK_TOKEN));
+        return new Content(
+                ReadTools.fields(call.send(ReleaseEndpoints.RELEASE_LOCK, request), "graph"));
     }
 
     private static ToolAnswer status(Map<String, Object> release) {
@@ -149,7 +167,7 @@ final class OperationTools {
     }
 
     private static ToolAnswer prepare(ToolCall call) {
-        Map<String, Object> operation = call.post(call.ofGraph("/warm"), Map.of());
+        Map<String, Object> operation = call.send(ReleaseEndpoints.WARM, new OfGraph(call.graph()));
         var content = new LinkedHashMap<String, Object>();
         content.put("graph", call.text("graph"));
         content.put("operation", operation.get("id"));

@@ -1,5 +1,26 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.FindResult;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.PreviewMergeRequest;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
+import dev.hedgerow.api.ReviewEndpoints.OfReview;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.DiffRequest;
+import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
+import dev.hedgerow.api.RowEndpoints.SearchInGraph;
+import dev.hedgerow.api.RowEndpoints.Selection;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
@@ -48,13 +69,13 @@ final class ReadTools {
 
     private static ToolAnswer graphs(ToolCall call) {
         Map<String, Object> page =
-                call.get(
-                        "/v1/graphs",
-                        Map.of(
-                                "limit",
-                                Optional.of(String.valueOf(call.number("limit", GRAPHS))),
-                                "after",
-                                call.optional("after")));
+                call.send(
+                        GraphEndpoints.LIST_GRAPHS,
+                        new ListGraphsRequest(
+                                Optional.empty(),
+                                Optional.empty(),
+                                new PageRequest(
+                                        call.number("limit", GRAPHS), call.optional("after"))));
         var graphs = new ArrayList<Map<String, Object>>();
         for (Object each : list(page, "graphs")) {
             graphs.add(fields((Map<?, ?>) each, "name", "commit", "counts"));
@@ -66,13 +87,10 @@ final class ReadTools {
 
     private static ToolAnswer schema(ToolCall call) {
         Map<String, Object> schema =
-                call.get(
-                        call.ofGraph("/schema"),
-                        Map.of(
-                                "at",
-                                call.optional("at"),
-                                "counts",
-                                Optional.of("true").filter(_ -> !call.flag("as_text"))));
+                call.send(
+                        SchemaEndpoints.SHOW_SCHEMA,
+                        new ShowSchemaRequest(
+                                call.graph(), call.optional("at"), !call.flag("as_text")));
         List<?> wanted = call.list("types");
         if (call.flag("as_text")) {
             if (!wanted.isEmpty()) {
@@ -124,28 +142,40 @@ final class ReadTools {
     }
 
     private static ToolAnswer query(ToolCall call) {
-        Map<String, Object> result =
-                call.post(
-                        call.ofGraph("/query"),
-                        Map.of(
-                                "cypher",
-                                call.optional("cypher"),
-                                "parameters",
-                                Optional.ofNullable(call.arguments().get("parameters")),
-                                "at",
-                                call.optional("at"),
-                                "merge",
-                                call.optional("after_merge_of"),
-                                "readOnly",
-                                Optional.of(true),
-                                "maxRows",
-                                Optional.of(call.number("max_rows", ROWS))));
+        Query.Builder query =
+                Query.builder(call.text("cypher"))
+                        .readOnly(true)
+                        .maxRows(call.number("max_rows", ROWS));
+        call.optional("at").ifPresent(query::at);
+        call.optional("after_merge_of").ifPresent(query::merge);
+        Map<String, Object> result = run(call, query);
         return new Content(
                 rows(
                         result,
                         shown ->
                                 "There are more rows. Aggregate or filter, or read on with ORDER BY … SKIP %d at this commit."
                                         .formatted(shown)));
+    }
+
+    /** Runs a query with the parameters of the call. */
+    static Map<String, Object> run(ToolCall call, Query.Builder query) {
+        call.parameters().ifPresent(query::parameters);
+        return call.send(
+                QueryEndpoints.QUERY,
+                new QueryInGraph(call.graph(), ValueForm.PLAIN, query.build()));
+    }
+
+    /** The preview of the merge of {@code from} and {@code into}. */
+    static Map<String, Object> previewMerge(ToolCall call) {
+        var body =
+                new History.PreviewMerge(
+                        call.text("from"),
+                        call.optional("into"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        return call.send(MergeEndpoints.PREVIEW_MERGE, new PreviewMergeRequest(call.graph(), body));
     }
 
     /**
@@ -173,20 +203,22 @@ final class ReadTools {
     }
 
     private static ToolAnswer search(ToolCall call) {
+        var body =
+                new FindResult.SearchRequest(
+                        call.optional("text"),
+                        call.optional("at"),
+                        Optional.of(call.list("types").stream().map(String::valueOf).toList()),
+                        Optional.of(call.number("limit", HITS)),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(call.flag("wait_for_vectors")),
+                        Optional.empty());
         Map<String, Object> result =
-                call.post(
-                        call.ofGraph("/search"),
-                        Map.of(
-                                "text",
-                                call.optional("text"),
-                                "at",
-                                call.optional("at"),
-                                "types",
-                                Optional.of(call.list("types")),
-                                "limit",
-                                Optional.of(call.number("limit", HITS)),
-                                "waitForVectors",
-                                Optional.of(call.flag("wait_for_vectors"))));
+                call.send(
+                        RowEndpoints.SEARCH,
+                        new SearchInGraph(call.graph(), ValueForm.PLAIN, body));
         List<?> hits = list(result, "hits").stream().map(each -> hit((Map<?, ?>) each)).toList();
         List<Object> shown = AnswerSize.fitting(hits);
         var content = fields(result, "graph", "commit", "warnings");
@@ -225,23 +257,18 @@ final class ReadTools {
 
     private static ToolAnswer diff(ToolCall call) {
         Map<String, Object> diff =
-                call.get(
-                        call.ofGraph("/diff"),
-                        Map.of(
-                                "from",
-                                call.optional("from"),
-                                "to",
+                call.send(
+                        RowEndpoints.DIFF,
+                        new DiffRequest(
+                                call.graph(),
+                                call.text("from"),
                                 call.optional("to"),
-                                "limit",
-                                Optional.of(String.valueOf(call.number("limit", CHANGES)))));
+                                Selection.first(call.number("limit", CHANGES))));
         return new Content(changes(diff, fields(diff, "graph", "counts")));
     }
 
     private static ToolAnswer preview(ToolCall call) {
-        Map<String, Object> preview =
-                call.post(
-                        call.ofGraph("/merge/preview"),
-                        Map.of("from", call.optional("from"), "into", call.optional("into")));
+        Map<String, Object> preview = previewMerge(call);
         var content =
                 changes(preview, fields(preview, "graph", "from", "into", "counts", "violations"));
         content.put("conflicts", AnswerSize.fitting(list(preview, "conflicts")));
@@ -304,14 +331,14 @@ final class ReadTools {
         Optional<String> id = call.optional("review");
         Map<String, Object> response =
                 id.isPresent()
-                        ? call.get(call.ofGraph("/reviews/" + ToolCall.encoded(id.get())), Map.of())
-                        : call.get(
-                                call.ofGraph("/reviews"),
-                                Map.of(
-                                        "state",
+                        ? call.send(
+                                ReviewEndpoints.SHOW_REVIEW, new OfReview(call.graph(), id.get()))
+                        : call.send(
+                                ReviewEndpoints.LIST_REVIEWS,
+                                new ListReviewsRequest(
+                                        call.graph(),
                                         call.optional("state"),
-                                        "limit",
-                                        Optional.of(String.valueOf(REVIEWS))));
+                                        PageRequest.first(REVIEWS)));
         List<?> found = id.isPresent() ? List.of(response) : list(response, "reviews");
         List<Object> shown = AnswerSize.fitting(found);
         var content = fields(response, "graph");
@@ -335,18 +362,15 @@ final class ReadTools {
                         : call.list("key").stream()
                                 .map(String::valueOf)
                                 .collect(Collectors.joining(","));
-        String path =
-                "/nodes/%s/%s/history"
-                        .formatted(ToolCall.encoded(call.text("type")), ToolCall.encoded(key));
-        int limit = call.number("limit", COMMITS);
         Map<String, Object> history =
-                call.get(
-                        call.ofGraph(path),
-                        Map.of(
-                                "on",
+                call.send(
+                        RowEndpoints.NODE_HISTORY,
+                        new NodeHistoryRequest(
+                                call.graph(),
+                                call.text("type"),
+                                key,
                                 call.optional("branch"),
-                                "limit",
-                                Optional.of(String.valueOf(limit))));
+                                PageRequest.first(call.number("limit", COMMITS))));
         var content = fields(history, "graph", "complete");
         List<?> commits = list(history, "commits");
         List<Object> shown = AnswerSize.fitting(commits);

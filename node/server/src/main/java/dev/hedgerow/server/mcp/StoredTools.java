@@ -1,5 +1,13 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.NoParameters;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.StoredQueryEndpoints;
+import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
@@ -42,7 +50,7 @@ final class StoredTools {
     StoredTools(ToolDescription generic, ToolCall caller) {
         this.generic = generic;
         this.caller = caller;
-        this.self = caller.get("/v1/tokens/self", Map.of());
+        this.self = caller.send(AccessEndpoints.SHOW_OWN_TOKEN, NoParameters.NONE);
     }
 
     static Map<String, ToolFunction> functions() {
@@ -55,15 +63,12 @@ final class StoredTools {
 
     private static ToolAnswer page(ToolCall call) {
         Map<String, Object> page =
-                call.get(
-                        call.ofGraph("/queries"),
-                        Map.of(
-                                "at",
+                call.send(
+                        StoredQueryEndpoints.LIST_GRAPH_QUERIES,
+                        new ListGraphQueriesRequest(
+                                call.graph(),
                                 call.optional("at"),
-                                "after",
-                                call.optional("after"),
-                                "limit",
-                                Optional.of(String.valueOf(PAGE))));
+                                new PageRequest(PAGE, call.optional("after"))));
         var queries = new ArrayList<Map<String, Object>>();
         for (Object each : ReadTools.list(page, "queries")) {
             var query = ReadTools.fields((Map<?, ?>) each, "name", "kind", "description", "types");
@@ -95,17 +100,22 @@ final class StoredTools {
     }
 
     private static ToolAnswer run(ToolCall call, Optional<String> definedAt) {
+        var body =
+                new GraphQuery.RunGraphQuery(
+                        call.parameters(),
+                        call.optional("at"),
+                        definedAt,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(call.number("max_rows", ReadTools.ROWS)),
+                        call.optional("message"),
+                        Optional.empty(),
+                        Optional.empty());
         Map<String, Object> result =
-                call.post(
-                        call.ofGraph(
-                                "/queries/%s/run".formatted(ToolCall.encoded(call.text("name")))),
-                        Map.of(
-                                "parameters",
-                                        Optional.ofNullable(call.arguments().get("parameters")),
-                                "at", call.optional("at"),
-                                "definedAt", definedAt,
-                                "message", call.optional("message"),
-                                "maxRows", Optional.of(call.number("max_rows", ReadTools.ROWS))));
+                call.send(
+                        StoredQueryEndpoints.RUN_GRAPH_QUERY,
+                        new RunGraphQueryRequest(
+                                call.graph(), call.text("name"), ValueForm.PLAIN, body));
         Map<String, Object> content =
                 ReadTools.rows(
                         result,
@@ -179,9 +189,12 @@ final class StoredTools {
         try {
             do {
                 Map<String, Object> page =
-                        caller.get(
-                                "/v1/graphs/%s/queries".formatted(ToolCall.encoded(graph)),
-                                Map.of("after", after, "limit", Optional.of("1000")));
+                        caller.send(
+                                StoredQueryEndpoints.LIST_GRAPH_QUERIES,
+                                new ListGraphQueriesRequest(
+                                        graph,
+                                        Optional.empty(),
+                                        new PageRequest(PageRequest.LIMIT_MAX, after)));
                 ReadTools.list(page, "queries").forEach(each -> all.add((Map<?, ?>) each));
                 after = Optional.ofNullable(page.get("next")).map(String::valueOf);
             } while (after.isPresent());

@@ -2,6 +2,8 @@ package dev.hedgerow.server.mcp;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.OperationEndpoints.OfOperation;
 import dev.hedgerow.kernel.HedgerowException;
 import io.modelcontextprotocol.modern.McpException;
 import io.modelcontextprotocol.modern.McpSchema;
@@ -111,12 +113,16 @@ final class TasksFeature implements McpFeature {
                         Map.of(),
                         ToolSet.caller(context.transportContext()),
                         tools.requests());
-        String path = "/v1/operations/" + ToolCall.encoded(id);
+        var operation = new OfOperation(id);
         try {
             return switch (context.method()) {
-                case GET -> new TaskResult("complete", null, state(call.get(path, Map.of())));
+                case GET ->
+                        new TaskResult(
+                                "complete",
+                                null,
+                                state(call.send(OperationEndpoints.SHOW_OPERATION, operation)));
                 case CANCEL -> {
-                    var _ = call.post(path + "/cancel", Map.of());
+                    var _ = call.send(OperationEndpoints.CANCEL_OPERATION, operation);
                     yield new TaskResult("complete", null, Map.of());
                 }
                 default ->

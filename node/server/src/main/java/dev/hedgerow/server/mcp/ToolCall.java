@@ -1,13 +1,14 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.server.http.LocalRequests;
-import dev.hedgerow.server.http.LocalRequests.LocalRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call of a tool, and requests to the REST API in the name of its caller. The arguments follow
@@ -47,39 +48,33 @@ record ToolCall(
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** The path of something in the graph that the argument {@code graph} names. */
-    String ofGraph(String path) {
-        return "/v1/graphs/" + encoded(text("graph")) + path;
+    /** The argument {@code graph}. */
+    String graph() {
+        return text("graph");
     }
 
-    Map<String, Object> get(String path, Map<String, Optional<String>> query) {
-        var all = new StringBuilder(path);
-        query.forEach((name, value) ->
-                value.ifPresent(text ->
-                        all.append(all.indexOf("?") < 0 ? '?' : '&')
-                                .append(name)
-                                .append('=')
-                                .append(encoded(text))));
-        return requests.send(new LocalRequest("GET", all.toString(), headers(), Optional.empty()));
+    /** The argument {@code parameters}. */
+    @SuppressWarnings("unchecked") // the keys of a JSON object are strings
+    Optional<Map<String, @Nullable Object>> parameters() {
+        return Optional.ofNullable((Map<String, @Nullable Object>) arguments.get("parameters"));
     }
 
-    /** Sends the fields that have a value. */
-    Map<String, Object> post(String path, Map<String, Optional<?>> fields) {
-        var body = new LinkedHashMap<String, Object>();
-        fields.forEach((name, value) -> value.ifPresent(each -> body.put(name, each)));
-        return requests.send(new LocalRequest("POST", path, headers(), Optional.of(body)));
+    /** An argument that is a list of objects. */
+    @SuppressWarnings("unchecked") // by the input schema of the tool
+    List<Map<String, @Nullable Object>> objects(String name) {
+        return (List<Map<String, @Nullable Object>>) list(name);
     }
 
-    Map<String, Object> delete(String path) {
-        return requests.send(new LocalRequest("DELETE", path, headers(), Optional.empty()));
+    /** Returns the JSON object of the response, from which a tool selects what fits its answer. */
+    <Q> Map<String, Object> send(Endpoint<Q, ?> endpoint, Q request) {
+        return requests.send(endpoint, request, headers());
     }
 
     private Map<String, String> headers() {
         var headers = new LinkedHashMap<String, String>();
         headers.put("authorization", "Bearer " + caller.token());
         optional(KEY).or(caller::key).ifPresent(key -> headers.put("idempotency-key", key));
-        optional("lock_token")
-                .ifPresent(token -> headers.put("x-materialization-lock-token", token));
+
         return headers;
     }
 }

@@ -1,14 +1,34 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.BranchEndpoints;
+import dev.hedgerow.api.BranchEndpoints.CreateBranchRequest;
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.MergeInGraph;
+import dev.hedgerow.api.MergeEndpoints.PickRequest;
+import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
+import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
+import dev.hedgerow.api.Row;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.MutateRequest;
+import dev.hedgerow.api.Schema;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Conflicts;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The tools that change branches. */
 final class WriteTools {
@@ -36,17 +56,30 @@ final class WriteTools {
 
     private static ToolAnswer createGraph(ToolCall call) {
         Map<String, Object> graph =
-                call.post(
-                        "/v1/graphs",
-                        Map.of("name", call.optional("name"), "schema", call.optional("schema")));
+                call.send(
+                        GraphEndpoints.CREATE_GRAPH,
+                        new Graph.CreateGraph(
+                                call.text("name"),
+                                call.optional("schema"),
+                                Optional.empty(),
+                                Optional.empty()));
         return new Content(ReadTools.fields(graph, "name", "commit"));
     }
 
     private static ToolAnswer changeSchema(ToolCall call) {
+        var body =
+                new Schema.ChangeSchema(
+                        call.text("schema"),
+                        call.optional("branch"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
         Map<String, Object> plan =
-                call.post(
-                        call.ofGraph(call.flag("plan_only") ? "/schema/plan" : "/schema/apply"),
-                        Map.of("schema", call.optional("schema"), "on", call.optional("branch")));
+                call.send(
+                        call.flag("plan_only")
+                                ? SchemaEndpoints.PLAN_SCHEMA
+                                : SchemaEndpoints.APPLY_SCHEMA,
+                        new SchemaRequest(call.graph(), body));
         var content = ReadTools.fields(plan, "graph", "branch");
         content.put("steps", AnswerSize.fitting(ReadTools.list(plan, "steps")));
         content.put("details", AnswerSize.fitting(ReadTools.list(plan, "details")));
@@ -64,22 +97,36 @@ final class WriteTools {
     }
 
     private static ToolAnswer revert(ToolCall call) {
-        var body =
-                new LinkedHashMap<String, Optional<?>>(
-                        Map.of("commit", call.optional("commit"), "on", call.optional("branch")));
         if (!call.flag("preview")) {
-            body.putAll(
-                    Map.of("policy", call.optional("take"), "message", call.optional("message")));
+            var pick =
+                    new History.Pick(
+                            call.text("commit"),
+                            call.optional("branch"),
+                            Optional.empty(),
+                            call.optional("take"),
+                            Optional.empty(),
+                            call.optional("message"));
             return new Content(
                     ReadTools.fields(
-                            call.post(call.ofGraph("/revert"), body), "graph", "commit", "counts"));
+                            call.send(MergeEndpoints.REVERT, new PickRequest(call.graph(), pick)),
+                            "graph",
+                            "commit",
+                            "counts"));
         }
         if (call.optional("take").or(() -> call.optional("message")).isPresent()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "A preview shows the conflicts unresolved: leave out 'take' and 'message'");
         }
-        Map<String, Object> preview = call.post(call.ofGraph("/revert/preview"), body);
+        var body =
+                new History.PreviewPick(
+                        call.text("commit"),
+                        call.optional("branch"),
+                        Optional.empty(),
+                        Optional.empty());
+        Map<String, Object> preview =
+                call.send(
+                        MergeEndpoints.PREVIEW_REVERT, new PreviewPickRequest(call.graph(), body));
         var content =
                 ReadTools.changes(
                         preview, ReadTools.fields(preview, "graph", "counts", "violations"));
@@ -88,10 +135,10 @@ final class WriteTools {
     }
 
     private static ToolAnswer startBranch(ToolCall call) {
+        var body = new History.CreateBranch(call.text("name"), call.optional("from"));
         Map<String, Object> branch =
-                call.post(
-                        call.ofGraph("/branches"),
-                        Map.of("name", call.optional("name"), "from", call.optional("from")));
+                call.send(
+                        BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(call.graph(), body));
         return new Content(ReadTools.fields(branch, "graph", "name", "commit"));
     }
 
@@ -102,22 +149,14 @@ final class WriteTools {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "Give either 'cypher' or 'rows', and not both");
         }
-        return cypher.isPresent() ? writeCypher(call) : writeRows(call, rows);
+        return cypher.isPresent() ? writeCypher(call) : writeRows(call);
     }
 
     private static ToolAnswer writeCypher(ToolCall call) {
-        Map<String, Object> result =
-                call.post(
-                        call.ofGraph("/query"),
-                        Map.of(
-                                "cypher",
-                                call.optional("cypher"),
-                                "parameters",
-                                Optional.ofNullable(call.arguments().get("parameters")),
-                                "at",
-                                call.optional("branch"),
-                                "message",
-                                call.optional("message")));
+        Query.Builder query = Query.builder(call.text("cypher"));
+        call.optional("branch").ifPresent(query::at);
+        call.optional("message").ifPresent(query::message);
+        Map<String, Object> result = ReadTools.run(call, query);
         var content = ReadTools.fields(result, "graph", "commit");
         content.put("branch", call.text("branch"));
         Object written = result.get("written");
@@ -129,44 +168,41 @@ final class WriteTools {
         return new Content(content);
     }
 
-    private static ToolAnswer writeRows(ToolCall call, List<?> rows) {
+    private static ToolAnswer writeRows(ToolCall call) {
+        var body =
+                new Row.Mutate(
+                        call.optional("branch"),
+                        call.objects("rows"),
+                        Optional.empty(),
+                        call.optional("message"),
+                        Optional.empty());
         Map<String, Object> result =
-                call.post(
-                        call.ofGraph("/mutate"),
-                        Map.of(
-                                "on",
-                                call.optional("branch"),
-                                "ops",
-                                Optional.of(rows),
-                                "message",
-                                call.optional("message")));
+                call.send(RowEndpoints.MUTATE, new MutateRequest(call.graph(), body));
         return new Content(ReadTools.fields(result, "graph", "branch", "commit", "counts"));
     }
 
     private static ToolAnswer unify(ToolCall call) {
+        var body = new History.Unify(call.text("from"), call.optional("into"), Optional.empty());
         Map<String, Object> result =
-                call.post(
-                        call.ofGraph("/merge/unify"),
-                        Map.of("from", call.optional("from"), "into", call.optional("into")));
+                call.send(
+                        MergeEndpoints.UNIFY_DUPLICATES,
+                        new UnifyDuplicatesRequest(call.graph(), body));
         return new Content(ReadTools.fields(result, "graph", "commit", "counts"));
     }
 
     private static ToolAnswer merge(ToolCall call) {
+        var body =
+                new History.Merge(
+                        call.text("from"),
+                        call.optional("into"),
+                        Optional.of(resolutions(call)).filter(each -> !each.isEmpty()),
+                        call.optional("take"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        call.optional("message"));
         try {
             Map<String, Object> result =
-                    call.post(
-                            call.ofGraph("/merge"),
-                            Map.of(
-                                    "from",
-                                    call.optional("from"),
-                                    "into",
-                                    call.optional("into"),
-                                    "resolutions",
-                                    Optional.of(resolutions(call)).filter(each -> !each.isEmpty()),
-                                    "policy",
-                                    call.optional("take"),
-                                    "message",
-                                    call.optional("message")));
+                    call.send(MergeEndpoints.MERGE, new MergeInGraph(call.graph(), body));
             var content = ReadTools.fields(result, "graph", "commit", "counts");
             content.put("merged", true);
             return new Content(content);
@@ -187,21 +223,33 @@ final class WriteTools {
     }
 
     /** The resolutions of the arguments and the decisions of the user. */
-    private static List<Object> resolutions(ToolCall call) {
-        var resolutions = new ArrayList<Object>(call.list("resolutions"));
+    private static List<History.Resolution> resolutions(ToolCall call) {
+        var resolutions = new ArrayList<History.Resolution>();
+        for (Map<String, @Nullable Object> each : call.objects("resolutions")) {
+            resolutions.add(
+                    resolution(
+                            String.valueOf(each.get("entity")),
+                            Optional.ofNullable(each.get("property")).map(String::valueOf),
+                            String.valueOf(each.get("take"))));
+        }
         call.decisions()
                 .forEach((conflict, side) -> {
                     // an entity ends with a bracket, and a property follows after a dot
                     int end = conflict.lastIndexOf("].");
-                    var resolution = new LinkedHashMap<String, Object>();
-                    resolution.put("entity", end < 0 ? conflict : conflict.substring(0, end + 1));
-                    if (end >= 0) {
-                        resolution.put("property", conflict.substring(end + 2));
-                    }
-                    resolution.put("take", side);
-                    resolutions.add(resolution);
+                    resolutions.add(
+                            end < 0
+                                    ? resolution(conflict, Optional.empty(), side)
+                                    : resolution(
+                                            conflict.substring(0, end + 1),
+                                            Optional.of(conflict.substring(end + 2)),
+                                            side));
                 });
         return resolutions;
+    }
+
+    private static History.Resolution resolution(
+            String entity, Optional<String> property, String side) {
+        return new History.Resolution(entity, property, Optional.of(side), Optional.empty());
     }
 
     private static List<Map<String, Object>> conflicts(ToolCall call, HedgerowException e) {
@@ -222,10 +270,7 @@ final class WriteTools {
 
     /** Leaves the merge to a person who may. */
     private static ToolAnswer askForMerge(ToolCall call) {
-        Map<String, Object> preview =
-                call.post(
-                        call.ofGraph("/merge/preview"),
-                        Map.of("from", call.optional("from"), "into", call.optional("into")));
+        Map<String, Object> preview = ReadTools.previewMerge(call);
         boolean isEmpty =
                 preview.get("counts") instanceof Map<?, ?> counts
                         && counts.isEmpty()
@@ -237,16 +282,14 @@ final class WriteTools {
             nothing.put("next_step", "There is nothing to merge.");
             return new Content(nothing);
         }
+        var body =
+                new Review.OpenReview(
+                        call.text("from"),
+                        call.optional("into"),
+                        Optional.empty(),
+                        call.optional("message"));
         Map<String, Object> review =
-                call.post(
-                        call.ofGraph("/reviews"),
-                        Map.of(
-                                "from",
-                                call.optional("from"),
-                                "into",
-                                call.optional("into"),
-                                "message",
-                                call.optional("message")));
+                call.send(ReviewEndpoints.OPEN_REVIEW, new OpenReviewRequest(call.graph(), body));
         var content = ReadTools.fields(review, "graph");
         content.put("merged", false);
         content.put("review", String.valueOf(review.get("id")));

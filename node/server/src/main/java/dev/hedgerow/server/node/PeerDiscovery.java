@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.cluster.ServerCertificate;
@@ -83,7 +84,10 @@ public final class PeerDiscovery {
                         var answer =
                                 send(
                                         http,
-                                        HttpRequest.newBuilder(peer.resolve("/v1/cluster/tokens"))
+                                        HttpRequest.newBuilder(
+                                                        peer.resolve(
+                                                                ClusterEndpoints.CREATE_JOIN_TOKEN
+                                                                        .path()))
                                                 .header("Authorization", "Bearer " + peers.token())
                                                 .POST(HttpRequest.BodyPublishers.noBody()));
                         JsonNode body = JsonMapper.shared().readTree(answer.body());

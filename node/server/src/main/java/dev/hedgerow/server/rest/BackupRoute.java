@@ -2,50 +2,41 @@ package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.NodeStatus.Backup;
 import dev.hedgerow.api.NodeStatus.Backup.CreateBackup;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
-import dev.hedgerow.server.node.NodeFiles;
+import dev.hedgerow.api.StorageEndpoints;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.StorageUseCases;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** REST route that backs up the node, {@code POST /v1/backup}. */
-final class BackupRoute {
-    private final RestContext restContext;
-    private final Path data;
+public final class BackupRoute {
+    private final StorageUseCases storage;
+    private final Consumer<Path> check;
 
-    BackupRoute(RestContext restContext, Path data) {
-        this.data = data;
-        this.restContext = restContext;
+    /**
+     * @param check rejects a folder that must not get a backup
+     */
+    public BackupRoute(StorageUseCases storage, Consumer<Path> check) {
+        this.check = check;
+        this.storage = storage;
     }
 
-    List<Route> routes() {
-        return List.of(Route.post("/v1/backup", this::backup));
+    public List<Route> routes() {
+        return List.of(
+                Route.of(StorageEndpoints.BACKUP, this::backup)
+                        .needs(AccessLevel.ADMINISTER, "back up the node"));
     }
 
-    private Reply backup(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "back up the node");
-        CreateBackup body = call.body(CreateBackup.class);
-        var createdBackup =
-                restContext
-                        .useCases()
-                        .storage()
-                        .backup(
-                                principal,
-                                body.folder(),
-                                target -> NodeFiles.requireOutsideData(target, data),
-                                call.key());
-        return Reply.json(
-                201,
-                new Backup(
-                        createdBackup.folder(),
-                        createdBackup.stamp().toString(),
-                        ResponseFormats.time(createdBackup.stamp().instant()),
-                        createdBackup.bytes()));
+    private Backup backup(Call call, CreateBackup body) {
+        var createdBackup = storage.backup(call.principal(), body.folder(), check, call.key());
+        return new Backup(
+                createdBackup.folder(),
+                createdBackup.stamp().toString(),
+                ResponseFormats.time(createdBackup.stamp().instant()),
+                createdBackup.bytes());
     }
 }

@@ -1,5 +1,14 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.BranchEndpoints;
+import dev.hedgerow.api.BranchEndpoints.ChangeBranchRequest;
+import dev.hedgerow.api.BranchEndpoints.CreateBranchRequest;
+import dev.hedgerow.api.BranchEndpoints.CreateTagRequest;
+import dev.hedgerow.api.BranchEndpoints.ListCommitsRequest;
+import dev.hedgerow.api.BranchEndpoints.OfBranch;
+import dev.hedgerow.api.BranchEndpoints.OfTag;
+import dev.hedgerow.api.BranchEndpoints.PageOfGraph;
+import dev.hedgerow.api.BranchEndpoints.RevertToRequest;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.ChangeBranch;
 import dev.hedgerow.api.History.CreateBranch;
@@ -8,170 +17,144 @@ import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.RowViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Progress;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.BranchUseCases;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.StorageUseCases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** REST routes {@code /v1/graphs/{graph}/branches}, {@code /tags} and {@code /commits}. */
-final class BranchRoutes {
-    private final RestContext restContext;
+public final class BranchRoutes {
+    private final GraphUseCases graphs;
+    private final BranchUseCases branches;
+    private final StorageUseCases storage;
 
-    BranchRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public BranchRoutes(GraphUseCases graphs, BranchUseCases branches, StorageUseCases storage) {
+        this.graphs = graphs;
+        this.branches = branches;
+        this.storage = storage;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs/{graph}/branches", this::list),
-                Route.post("/v1/graphs/{graph}/branches", this::create),
-                Route.put("/v1/graphs/{graph}/branches/{branch}", this::change),
-                Route.delete("/v1/graphs/{graph}/branches/{branch}", this::delete),
-                Route.get("/v1/graphs/{graph}/tags", this::tags),
-                Route.post("/v1/graphs/{graph}/tags", this::createTag),
-                Route.delete("/v1/graphs/{graph}/tags/{tag}", this::deleteTag),
-                Route.get("/v1/graphs/{graph}/commits", this::commits),
-                Route.post("/v1/graphs/{graph}/revert-to", this::revertTo));
-    }
-
-    private BranchUseCases branches() {
-        return restContext.useCases().branches();
+                Route.of(BranchEndpoints.LIST_BRANCHES, this::list),
+                Route.of(BranchEndpoints.CREATE_BRANCH, this::create)
+                        .needs(AccessLevel.WRITE, "create a branch"),
+                Route.of(BranchEndpoints.CHANGE_BRANCH, this::change)
+                        .needs(AccessLevel.ADMINISTER, "protect a branch"),
+                Route.of(BranchEndpoints.DELETE_BRANCH, this::delete),
+                Route.of(BranchEndpoints.LIST_TAGS, this::tags),
+                Route.of(BranchEndpoints.CREATE_TAG, this::createTag)
+                        .needs(AccessLevel.WRITE, "create a tag"),
+                Route.of(BranchEndpoints.DELETE_TAG, this::deleteTag),
+                Route.of(BranchEndpoints.LIST_COMMITS, this::commits),
+                Route.replying(BranchEndpoints.REVERT_TO, this::revertTo));
     }
 
     /** The name of the graph. The request can have its id. */
-    private String name(Principal principal, Call call) {
-        return restContext.useCases().graphs().entry(principal, RestContext.graph(call)).name();
+    private String name(Principal principal, String graph) {
+        return graphs.entry(principal, graph).name();
     }
 
-    private Reply list(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        String graph = name(principal, call);
-        List<Branch> branches = branches().list(principal, graph, call.query("after"), limit);
+    private History.Branches list(Call call, PageOfGraph request) {
+        Principal principal = call.principal();
+        int limit = request.page().limit();
+        String graph = name(principal, request.graph());
+        List<Branch> page = branches.list(principal, graph, request.page().after(), limit);
         var views =
-                branches.stream()
-                        .map(branch -> branches().details(principal, graph, branch))
+                page.stream()
+                        .map(branch -> branches.details(principal, graph, branch))
                         .map(branch -> GraphViews.branch(graph, branch))
                         .toList();
-        Optional<String> next =
-                branches.size() == limit
-                        ? Optional.of(branches.getLast().name())
-                        : Optional.empty();
-        return Reply.ok(new History.Branches(graph, views, next));
+        Optional<String> next = request.page().next(page, last -> last.name());
+        return new History.Branches(graph, views, next);
     }
 
-    private Reply create(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "create a branch");
-        CreateBranch body = call.body(CreateBranch.class);
-        ViewAddress from = body.from().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
-        String graph = name(principal, call);
-        Branch branch = branches().create(principal, graph, body.name(), from, call.key());
-        return Reply.json(
-                201, GraphViews.branch(graph, branches().details(principal, graph, branch)));
+    private History.Branch create(Call call, CreateBranchRequest request) {
+        Principal principal = call.principal();
+        CreateBranch body = request.body();
+        ViewAddress from = Parameters.view(body.from());
+        String graph = name(principal, request.graph());
+        Branch branch = branches.create(principal, graph, body.name(), from, call.key());
+        return GraphViews.branch(graph, branches.details(principal, graph, branch));
     }
 
-    private Reply change(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "protect a branch");
-        ChangeBranch body = call.body(ChangeBranch.class);
-        String graph = name(principal, call);
-        return Reply.ok(
-                GraphViews.branch(
+    private History.Branch change(Call call, ChangeBranchRequest request) {
+        ChangeBranch body = request.body();
+        String graph = name(call.principal(), request.graph());
+        return GraphViews.branch(
+                graph,
+                branches.protect(
+                        call.principal(),
                         graph,
-                        branches()
-                                .protect(
-                                        principal,
-                                        graph,
-                                        call.parameter("branch"),
-                                        body.isProtected(),
-                                        body.allowSelfMerge().orElse(false),
-                                        call.key())));
+                        request.branch(),
+                        body.isProtected(),
+                        body.allowSelfMerge().orElse(false),
+                        call.key()));
     }
 
-    private Reply delete(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
+    private History.Branch delete(Call call, OfBranch request) {
         var deletedBranch =
-                branches()
-                        .delete(
-                                principal,
-                                RestContext.graph(call),
-                                call.parameter("branch"),
-                                call.key());
-        return Reply.ok(
-                new History.Branch(
-                        deletedBranch.graph(),
-                        deletedBranch.branch(),
-                        deletedBranch.head().toString(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        false,
-                        Optional.empty(),
-                        0,
-                        0,
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty()));
+                branches.delete(call.principal(), request.graph(), request.branch(), call.key());
+        return new History.Branch(
+                deletedBranch.graph(),
+                deletedBranch.branch(),
+                deletedBranch.head().toString(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                Optional.empty(),
+                0,
+                0,
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
     }
 
-    private Reply tags(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        String graph = name(principal, call);
+    private History.Tags tags(Call call, PageOfGraph request) {
+        int limit = request.page().limit();
+        String graph = name(call.principal(), request.graph());
         List<History.Tag> tags =
-                branches().tags(principal, graph, call.query("after"), limit).stream()
+                branches.tags(call.principal(), graph, request.page().after(), limit).stream()
                         .map(tag -> tag(graph, tag))
                         .toList();
-        return Reply.ok(
-                new History.Tags(
-                        graph,
-                        tags,
-                        tags.size() == limit
-                                ? Optional.of(tags.getLast().name())
-                                : Optional.empty()));
+        return new History.Tags(graph, tags, request.page().next(tags, last -> last.name()));
     }
 
-    private Reply createTag(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "create a tag");
-        History.CreateTag body = call.body(History.CreateTag.class);
-        ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
-        String graph = name(principal, call);
-        return Reply.json(
-                201,
-                tag(
+    private History.Tag createTag(Call call, CreateTagRequest request) {
+        History.CreateTag body = request.body();
+        ViewAddress at = Parameters.view(body.at());
+        String graph = name(call.principal(), request.graph());
+        return tag(
+                graph,
+                branches.createTag(
+                        call.principal(),
                         graph,
-                        branches()
-                                .createTag(
-                                        principal,
-                                        graph,
-                                        body.name(),
-                                        at,
-                                        body.message().orElse(""),
-                                        call.key())));
+                        body.name(),
+                        at,
+                        body.message().orElse(""),
+                        call.key()));
     }
 
-    private Reply deleteTag(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        String graph = name(principal, call);
-        String name = call.parameter("tag");
-        return Reply.ok(
-                new History.DeletedTag(
-                        graph,
-                        name,
-                        branches().deleteTag(principal, graph, name, call.key()).toString()));
+    private History.DeletedTag deleteTag(Call call, OfTag request) {
+        String graph = name(call.principal(), request.graph());
+        String name = request.tag();
+        return new History.DeletedTag(
+                graph,
+                name,
+                branches.deleteTag(call.principal(), graph, name, call.key()).toString());
     }
 
     private static History.Tag tag(String graph, Branch.Tag tag) {
@@ -184,47 +167,42 @@ final class BranchRoutes {
                 tag.message());
     }
 
-    private Reply commits(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("on", "limit", "after"));
-        int limit = RestContext.limit(call);
-        String graph = name(principal, call);
-        String branch = RestContext.branch(call.given("on"));
-        Optional<CommitTimestamp> before = call.query("after").map(GraphUseCases::commit);
-        List<Commit> commits = branches().log(principal, graph, branch, before, limit);
-        Optional<String> next =
-                commits.size() == limit
-                        ? Optional.of(commits.getLast().id().toString())
-                        : Optional.empty();
-        Set<CommitTimestamp> gone =
-                restContext.useCases().storage().unreadable(principal, graph, commits);
-        return Reply.ok(
-                new History.Log(
-                        graph,
-                        branch,
-                        commits.stream()
-                                .map(each -> GraphViews.commit(each, !gone.contains(each.id())))
-                                .toList(),
-                        next));
+    private History.Log commits(Call call, ListCommitsRequest request) {
+        Principal principal = call.principal();
+        int limit = request.page().limit();
+        String graph = name(principal, request.graph());
+        String branch = Parameters.branch(request.on());
+        Optional<CommitTimestamp> before = request.page().after().map(GraphUseCases::commit);
+        List<Commit> commits = branches.log(principal, graph, branch, before, limit);
+        Optional<String> next = request.page().next(commits, last -> last.id().toString());
+        Set<CommitTimestamp> gone = storage.unreadable(principal, graph, commits);
+        return new History.Log(
+                graph,
+                branch,
+                commits.stream()
+                        .map(each -> GraphViews.commit(each, !gone.contains(each.id())))
+                        .toList(),
+                next);
     }
 
-    private Reply revertTo(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        RevertTo body = call.body(RevertTo.class);
-        String graph = RestContext.graph(call);
+    private Reply revertTo(Call call, RevertToRequest request) {
+        RevertTo body = request.body();
+        String graph = request.graph();
         var revert =
                 new BranchUseCases.RevertTo(
-                        RestContext.branch(body.on()),
+                        Parameters.branch(body.on()),
                         body.at(),
                         body.ifHead().map(GraphUseCases::commit),
                         body.message().orElse(""),
                         call.key());
         if (body.preview().orElse(false)) {
             return Reply.ok(
-                    RowViews.previewed(branches().previewRevertTo(principal, graph, revert)));
+                    RowViews.previewed(branches.previewRevertTo(call.principal(), graph, revert)));
         }
-        return MergeRoutes.written(
+        return Progress.written(
                 call,
                 progress ->
-                        RowViews.written(branches().revertTo(principal, graph, revert, progress)));
+                        RowViews.written(
+                                branches.revertTo(call.principal(), graph, revert, progress)));
     }
 }

@@ -3,7 +3,7 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.History.GraphChange;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.server.http.EventSink;
+import dev.hedgerow.server.route.EventSink;
 import dev.hedgerow.service.BranchUseCases.GraphChanges;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,19 +2,21 @@ package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.Cluster.ChangeLeader;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
+import dev.hedgerow.api.ClusterEndpoints.OfMember;
 import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.ClusterUseCases;
 import dev.hedgerow.service.ClusterUseCases.Keys;
 import dev.hedgerow.service.GraphUseCases;
-import dev.hedgerow.service.Principal;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,48 +25,43 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** REST routes for the members and the ranges of the cluster. */
-final class ClusterRoutes {
+public final class ClusterRoutes {
     private static final int CRC_DIGITS = 8;
     private static final Pattern SEGMENT = Pattern.compile("([0-9]{1,6})/([0-9]{1,6})");
 
-    private final RestContext restContext;
+    private final ClusterUseCases cluster;
 
-    ClusterRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public ClusterRoutes(ClusterUseCases cluster) {
+        this.cluster = cluster;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/cluster", this::members),
-                Route.get("/v1/ranges", this::ranges),
-                Route.post("/v1/ranges/move", this::move),
-                Route.post("/v1/cluster/tokens", this::createToken),
-                Route.post("/v1/cluster/join", this::join),
-                Route.post("/v1/cluster/leader", this::transfer),
-                Route.post("/v1/cluster/retention", this::setRetention),
-                Route.post("/v1/cluster/upgrade", this::upgrade),
-                Route.post("/v1/cluster/members/{node}/rotate", this::rotate),
-                Route.delete("/v1/cluster/members/{node}", this::remove),
-                Route.get("/v1/cluster/members/{node}/checksum", this::checksum));
+                Route.of(ClusterEndpoints.SHOW_CLUSTER, (call, _) -> members(call)),
+                Route.of(ClusterEndpoints.LIST_RANGES, (call, _) -> ranges(call)),
+                Route.of(ClusterEndpoints.MOVE_RANGE, this::move)
+                        .needs(AccessLevel.ADMINISTER, "move ranges"),
+                Route.of(ClusterEndpoints.CREATE_JOIN_TOKEN, (call, _) -> createToken(call)),
+                Route.of(ClusterEndpoints.JOIN_CLUSTER, (call, _) -> join(call)),
+                Route.of(ClusterEndpoints.CHANGE_LEADER, this::transfer)
+                        .needs(AccessLevel.ADMINISTER, "change the leader"),
+                Route.of(ClusterEndpoints.CHANGE_RETENTION, this::setRetention)
+                        .needs(AccessLevel.ADMINISTER, "change the retention"),
+                Route.of(ClusterEndpoints.UPGRADE_CLUSTER, (call, _) -> upgrade(call)),
+                Route.of(ClusterEndpoints.ROTATE_MEMBER_KEY, this::rotate),
+                Route.of(ClusterEndpoints.REMOVE_MEMBER, this::remove),
+                Route.of(ClusterEndpoints.CHECKSUM_MEMBER, this::checksum));
     }
 
-    private ClusterUseCases cluster() {
-        return restContext.useCases().cluster();
+    private Cluster members(Call call) {
+        return shown(cluster.members(call.principal()));
     }
 
-    private Reply members(Call call) {
-        return shown(cluster().members(restContext.caller(call.allowQueryParameters())));
+    private Cluster.Ranges ranges(Call call) {
+        return shown(cluster.ranges(call.principal()));
     }
 
-    private Reply ranges(Call call) {
-        return shown(cluster().ranges(restContext.caller(call.allowQueryParameters())));
-    }
-
-    private Reply move(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "move ranges");
-        Cluster.Move body = call.body(Cluster.Move.class);
+    private Cluster.Ranges move(Call call, Cluster.Move body) {
         var named = new ArrayList<Keys>();
 
         body.table().map(table -> ofTable(table, body.segment())).ifPresent(named::add);
@@ -72,7 +69,7 @@ final class ClusterRoutes {
         if (named.size() != 1 || (body.segment().isPresent() && body.table().isEmpty())) {
             throw Call.invalid("Name one table or one range; only a table has segments");
         }
-        return shown(cluster().move(principal, named.getFirst(), body.group()));
+        return shown(cluster.move(call.principal(), named.getFirst(), body.group()));
     }
 
     private static Keys ofTable(String table, Optional<String> segment) {
@@ -119,86 +116,62 @@ final class ClusterRoutes {
                 replica.clockOffsetMillis());
     }
 
-    private Reply createToken(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        call.requireNoFields();
-        var created = cluster().createToken(principal);
-        return Reply.json(
-                201,
-                new Cluster.JoinToken(created.token(), ResponseFormats.time(created.expires())));
+    private Cluster.JoinToken createToken(Call call) {
+        var created = cluster.createToken(call.principal());
+        return new Cluster.JoinToken(created.token(), ResponseFormats.time(created.expires()));
     }
 
     /** The signature of the request takes the place of an access token. */
-    private Reply join(Call call) {
-        return Reply.ok(cluster().admit(call.allowQueryParameters().body(JoinRequest.class)));
+    private Object join(Call call) {
+        return cluster.admit(call.body(JoinRequest.class));
     }
 
-    private Reply transfer(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "change the leader");
-        ChangeLeader body = call.body(ChangeLeader.class);
-        return shown(cluster().transfer(principal, body.group().orElse(0), body.node()));
+    private Cluster transfer(Call call, ChangeLeader body) {
+        return shown(cluster.transfer(call.principal(), body.group().orElse(0), body.node()));
     }
 
-    private Reply setRetention(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(),
-                        AccessLevel.ADMINISTER,
-                        "change the retention");
-        return shown(
-                cluster().setRetention(principal, call.body(Cluster.ChangeRetention.class).days()));
+    private Cluster setRetention(Call call, Cluster.ChangeRetention body) {
+        return shown(cluster.setRetention(call.principal(), body.days()));
     }
 
-    private Reply upgrade(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        call.requireNoFields();
-        return shown(cluster().upgrade(principal));
+    private Cluster upgrade(Call call) {
+        return shown(cluster.upgrade(call.principal()));
     }
 
-    private Reply rotate(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        call.requireNoFields();
-        String node = call.parameter("node");
-        return Reply.ok(new Cluster.MemberKey(node, cluster().rotateKey(principal, node)));
+    private Cluster.MemberKey rotate(Call call, OfMember request) {
+        String node = request.node();
+        return new Cluster.MemberKey(node, cluster.rotateKey(call.principal(), node));
     }
 
-    private Reply remove(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return shown(cluster().remove(principal, call.parameter("node")));
+    private Cluster remove(Call call, OfMember request) {
+        return shown(cluster.remove(call.principal(), request.node()));
     }
 
-    private Reply checksum(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("at"));
+    private Cluster.Checksum checksum(Call call, ChecksumMemberRequest request) {
         var found =
-                cluster()
-                        .checksum(
-                                principal,
-                                call.parameter("node"),
-                                call.query("at").map(GraphUseCases::commit));
-        return Reply.ok(
-                new Cluster.Checksum(
-                        found.node(),
-                        found.at().toString(),
-                        found.checksum().rows(),
-                        HexFormat.of().toHexDigits(found.checksum().crc(), CRC_DIGITS)));
+                cluster.checksum(
+                        call.principal(),
+                        request.node(),
+                        Parameters.nonEmpty(request.at()).map(GraphUseCases::commit));
+        return new Cluster.Checksum(
+                found.node(),
+                found.at().toString(),
+                found.checksum().rows(),
+                HexFormat.of().toHexDigits(found.checksum().crc(), CRC_DIGITS));
     }
 
-    private static Reply shown(ClusterUseCases.Ranges all) {
-        return Reply.ok(
-                new Cluster.Ranges(
-                        all.ranges().stream().map(ClusterRoutes::range).toList(),
-                        all.groups().stream().map(ClusterRoutes::group).toList()));
+    private static Cluster.Ranges shown(ClusterUseCases.Ranges all) {
+        return new Cluster.Ranges(
+                all.ranges().stream().map(ClusterRoutes::range).toList(),
+                all.groups().stream().map(ClusterRoutes::group).toList());
     }
 
-    private static Reply shown(ClusterUseCases.Members members) {
-        return Reply.ok(
-                new Cluster(
-                        members.cluster(),
-                        members.members().stream().map(ClusterRoutes::member).toList(),
-                        (int) members.retention().toDays(),
-                        members.format()));
+    private static Cluster shown(ClusterUseCases.Members members) {
+        return new Cluster(
+                members.cluster(),
+                members.members().stream().map(ClusterRoutes::member).toList(),
+                (int) members.retention().toDays(),
+                members.format());
     }
 
     private static Cluster.Member member(ClusterMember member) {

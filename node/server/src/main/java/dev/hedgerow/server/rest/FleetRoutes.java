@@ -1,75 +1,66 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Target;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.ClusterUseCases;
 import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
 
 /** REST routes for instances and volumes. */
-final class FleetRoutes {
-    private final RestContext restContext;
+public final class FleetRoutes {
+    private final ClusterUseCases cluster;
 
-    FleetRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public FleetRoutes(ClusterUseCases cluster) {
+        this.cluster = cluster;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/instances", this::instances),
-                Route.get("/v1/volumes", this::volumes));
+                Route.of(FleetEndpoints.LIST_INSTANCES, this::instances),
+                Route.of(FleetEndpoints.LIST_VOLUMES, this::volumes));
     }
 
-    private ClusterUseCases fleet() {
-        return restContext.useCases().cluster();
-    }
-
-    private static Page.Request page(Call call) {
-        return new Page.Request(RestContext.limit(call), call.query("after"));
-    }
-
-    private Reply instances(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        var page = fleet().instances(principal, page(call));
-        return Reply.ok(
-                new Instance.Page(
-                        page.items().stream()
-                                .map(each ->
-                                        instance(
-                                                each,
-                                                fleet().volumesOf(principal, each.id()),
-                                                last(principal, "instance", each.id().value())))
-                                .toList(),
-                        page.next()));
+    private Instance.Page instances(Call call, PageRequest page) {
+        Principal principal = call.principal();
+        var found = cluster.instances(principal, new Page.Request(page.limit(), page.after()));
+        return new Instance.Page(
+                found.items().stream()
+                        .map(each ->
+                                instance(
+                                        each,
+                                        cluster.volumesOf(principal, each.id()),
+                                        last(principal, "instance", each.id().value())))
+                        .toList(),
+                found.next());
     }
 
     private Optional<Operation> last(Principal principal, String kind, String id) {
-        return fleet().lastOperation(principal, Target.shared(kind, id))
+        return cluster.lastOperation(principal, Target.shared(kind, id))
                 .map(OperationViews::withoutSteps);
     }
 
-    private Reply volumes(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        var page = fleet().volumes(principal, page(call));
-        return Reply.ok(
-                new Volume.Page(
-                        page.items().stream()
-                                .map(each ->
-                                        volume(
-                                                fleet().filled(principal, each),
-                                                last(principal, "volume", each.id().value())))
-                                .toList(),
-                        page.next()));
+    private Volume.Page volumes(Call call, PageRequest page) {
+        Principal principal = call.principal();
+        var found = cluster.volumes(principal, new Page.Request(page.limit(), page.after()));
+        return new Volume.Page(
+                found.items().stream()
+                        .map(each ->
+                                volume(
+                                        cluster.filled(principal, each),
+                                        last(principal, "volume", each.id().value())))
+                        .toList(),
+                found.next());
     }
 
     private static Instance instance(

@@ -7,25 +7,41 @@ import dev.hedgerow.api.Comparison.CompareTarget;
 import dev.hedgerow.api.Comparison.ConflictChoice;
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.GraphQuery;
+import dev.hedgerow.api.GraphQuery.RunGq;
+import dev.hedgerow.api.GraphQuery.RunGraphQuery;
 import dev.hedgerow.api.GraphQuery.SaveGraphQuery;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.StoredQueryEndpoints;
+import dev.hedgerow.api.StoredQueryEndpoints.CompareRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.DeleteGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunGqRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.SaveGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.server.rest.view.CellViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Problems;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.GraphQueryUseCases;
 import dev.hedgerow.service.GraphQueryUseCases.ComparisonPlan;
 import dev.hedgerow.service.GraphQueryUseCases.Kind;
 import dev.hedgerow.service.GraphQueryUseCases.SavedQuery;
 import dev.hedgerow.service.GraphQueryUseCases.Target;
+import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.Principal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,52 +54,55 @@ import java.util.stream.Stream;
  * REST routes for the queries of a graph, {@code /v1/graphs/{graph}/queries}, and for comparisons
  * of their results, {@code /v1/graphs/{graph}/compare}.
  */
-final class GraphQueryRoutes {
+public final class GraphQueryRoutes {
     private static final int ROWS_MAX = 1_000;
     private static final int ROWS = 100;
 
-    private final RestContext restContext;
+    private final GraphQueryUseCases graphQueries;
+    private final CypherUseCases cypher;
+    private final QueryReplies replies;
 
-    GraphQueryRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public GraphQueryRoutes(GraphQueryUseCases graphQueries, CypherUseCases cypher, Clock clock) {
+        this.graphQueries = graphQueries;
+        this.cypher = cypher;
+        this.replies = new QueryReplies(cypher, clock);
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs/{graph}/queries", this::list),
-                Route.put("/v1/graphs/{graph}/queries/{name}", this::put),
-                Route.delete("/v1/graphs/{graph}/queries/{name}", this::delete),
-                Route.post("/v1/graphs/{graph}/gq/store", this::putFile),
-                Route.post("/v1/graphs/{graph}/compare", this::compare));
+                Route.replying(StoredQueryEndpoints.RUN_GRAPH_QUERY, this::runStored)
+                        .admittingLimitedTokens(),
+                Route.replying(StoredQueryEndpoints.RUN_GQ, this::runGq),
+                Route.of(StoredQueryEndpoints.LIST_GRAPH_QUERIES, this::list)
+                        .admittingLimitedTokens(),
+                Route.of(StoredQueryEndpoints.SAVE_GRAPH_QUERY, this::put)
+                        .needs(AccessLevel.WRITE, "save a query"),
+                Route.of(StoredQueryEndpoints.DELETE_GRAPH_QUERY, this::delete),
+                Route.of(StoredQueryEndpoints.STORE_GQ, this::putFile)
+                        .needs(AccessLevel.WRITE, "save a query"),
+                Route.replying(StoredQueryEndpoints.COMPARE, this::compare));
     }
 
-    private GraphQueryUseCases queries() {
-        return restContext.useCases().graphQueries();
-    }
-
-    private Reply list(Call call) {
-        Principal principal =
-                restContext.anyCaller(call.allowQueryParameters("at", "limit", "after"));
-        int limit = RestContext.limit(call);
+    private GraphQuery.GraphQueries list(Call call, ListGraphQueriesRequest request) {
+        int limit = request.page().limit();
         var page =
-                queries()
-                        .list(
-                                principal,
-                                RestContext.graph(call),
-                                RestContext.at(call),
-                                call.query("after"),
-                                limit);
+                graphQueries.list(
+                        call.principal(),
+                        request.graph(),
+                        Parameters.view(request.at()),
+                        request.page().after(),
+                        limit);
         Optional<String> next =
                 page.queries().size() == limit
                         ? Optional.of(page.queries().getLast().name())
                                 .filter(last ->
-                                        principal
+                                        call.principal()
                                                 .scope()
                                                 .queries()
                                                 .map(names -> names.higher(last) != null)
                                                 .orElse(true))
                         : Optional.empty();
-        return Reply.ok(view(page, next));
+        return view(page, next);
     }
 
     private static GraphQuery.GraphQueries view(
@@ -108,14 +127,11 @@ final class GraphQueryRoutes {
                 query.commit().toString());
     }
 
-    private Reply put(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters("on"), AccessLevel.WRITE, "save a query");
-        SaveGraphQuery body = call.body(SaveGraphQuery.class);
+    private GraphQuery.GraphQueries put(Call call, SaveGraphQueryRequest request) {
+        SaveGraphQuery body = request.body();
         var query =
                 new SavedQuery(
-                        call.parameter("name"),
+                        request.name(),
                         body.kind().map(GraphQueryRoutes::kind).orElse(Kind.SAVED),
                         Cypher.Language.CYPHER,
                         body.cypher(),
@@ -123,31 +139,86 @@ final class GraphQueryRoutes {
                                 body.types().orElse(Map.of()), body.parameters().orElse(Map.of())),
                         body.description(),
                         CommitTimestamp.ZERO);
-        String branch = RestContext.branch(call.given("on"));
-        return Reply.ok(
-                view(
-                        queries()
-                                .put(principal, RestContext.graph(call), branch, query, call.key()),
-                        Optional.empty()));
+        String branch = Parameters.branch(request.on());
+        return view(
+                graphQueries.put(call.principal(), request.graph(), branch, query, call.key()),
+                Optional.empty());
     }
 
-    private Reply putFile(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters("on"), AccessLevel.WRITE, "save a query");
-        GraphQuery.GqFile file = call.body(GraphQuery.GqFile.class);
-        String branch = RestContext.branch(call.given("on"));
-        return Reply.ok(
-                view(
-                        queries()
-                                .putFile(
-                                        principal,
-                                        RestContext.graph(call),
-                                        branch,
-                                        file.text(),
-                                        file.edition(),
-                                        call.key()),
-                        Optional.empty()));
+    private GraphQuery.GraphQueries putFile(Call call, StoreGqRequest request) {
+        GraphQuery.GqFile file = request.body();
+        String branch = Parameters.branch(request.on());
+        return view(
+                graphQueries.putFile(
+                        call.principal(),
+                        request.graph(),
+                        branch,
+                        file.text(),
+                        file.edition(),
+                        call.key()),
+                Optional.empty());
+    }
+
+    private Reply runStored(Call call, RunGraphQueryRequest request) {
+        RunGraphQuery body = request.body();
+        ViewAddress at = ViewAddress.parse(Parameters.branch(body.at()));
+        return run(
+                call,
+                request.form(),
+                graphQueries.find(
+                        call.principal(),
+                        request.graph(),
+                        request.name(),
+                        at,
+                        body.definedAt().map(ViewAddress::parse)),
+                body);
+    }
+
+    private Reply runGq(Call call, RunGqRequest request) {
+        RunGq body = request.body();
+        return run(
+                call,
+                request.form(),
+                graphQueries.find(
+                        call.principal(),
+                        request.graph(),
+                        body.file().text(),
+                        body.file().edition(),
+                        body.name()),
+                new RunGraphQuery(
+                        body.parameters(),
+                        body.at(),
+                        Optional.empty(),
+                        body.minCommit(),
+                        body.timeoutMs(),
+                        body.maxRows(),
+                        body.message(),
+                        body.id(),
+                        body.waitForVectors()));
+    }
+
+    /** Only a mutation may write, whatever its text is: clients trust the kind. */
+    private Reply run(
+            Call call, ValueForm values, GraphQueryUseCases.Found found, RunGraphQuery run) {
+        CellViews.Form form = QueryReplies.form(values);
+        SavedQuery query = found.query();
+        QueryRequest bound =
+                query.request(
+                        run.parameters().orElse(Map.of()),
+                        form.typed(),
+                        run.minCommit().map(GraphUseCases::commit),
+                        QueryReplies.limits(call, run.timeoutMs(), run.maxRows()));
+        var request =
+                new CypherUseCases.Request(
+                        Parameters.branch(run.at()),
+                        bound.withId(QueryReplies.id(run.id())),
+                        query.kind() != GraphQueryUseCases.Kind.MUTATION,
+                        run.message()
+                                .or(() ->
+                                        Optional.of(
+                                                "Run the query '%.100s'".formatted(query.name()))),
+                        call.key());
+        return replies.answer(call, found.graph().value(), form, request, run.waitForVectors());
     }
 
     private static Kind kind(String word) {
@@ -160,23 +231,19 @@ final class GraphQueryRoutes {
                                         .formatted(word)));
     }
 
-    private Reply delete(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("on"));
-        return Reply.ok(
-                view(
-                        queries()
-                                .delete(
-                                        principal,
-                                        RestContext.graph(call),
-                                        RestContext.branch(call.given("on")),
-                                        call.parameter("name"),
-                                        call.key()),
-                        Optional.empty()));
+    private GraphQuery.GraphQueries delete(Call call, DeleteGraphQueryRequest request) {
+        return view(
+                graphQueries.delete(
+                        call.principal(),
+                        request.graph(),
+                        Parameters.branch(request.on()),
+                        request.name(),
+                        call.key()),
+                Optional.empty());
     }
 
-    private Reply compare(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("numbers"));
-        Compare body = call.body(Compare.class);
+    private Reply compare(Call call, CompareRequest request) {
+        Compare body = request.body();
         int limit = body.limit().orElse(ROWS);
         if (limit < 0 || limit > ROWS_MAX) {
             throw Call.invalid("'limit' is 0 to %d".formatted(ROWS_MAX));
@@ -184,7 +251,7 @@ final class GraphQueryRoutes {
         if (body.cypher().isPresent() && body.queries().isPresent()) {
             throw Call.invalid("A comparison has either 'cypher' or 'queries', and not both");
         }
-        var request =
+        var wanted =
                 new GraphQueryUseCases.ComparisonRequest(
                         body.cypher()
                                 .map(text ->
@@ -192,15 +259,15 @@ final class GraphQueryRoutes {
                                                 text, body.parameters().orElse(Map.of()))),
                         body.queries(),
                         body.from().map(ViewAddress::parse),
-                        target(principal, body.to()));
-        ComparisonPlan plan = queries().plan(principal, RestContext.graph(call), request);
-        var form = new CellViews.Form(RestContext.safeNumbers(call), false);
+                        target(call.principal(), body.to()));
+        ComparisonPlan plan = graphQueries.plan(call.principal(), request.graph(), wanted);
+        var form = new CellViews.Form(Parameters.safeNumbers(request.numbers()), false);
 
         return Reply.lines(lines -> {
             for (SavedQuery query : plan.queries()) {
                 // a long response ends with its token, and with an erasure
-                var _ = restContext.authenticated(call);
-                restContext.useCases().cypher().checkResult(plan);
+                var _ = call.reauthenticate();
+                cypher.checkResult(plan);
                 lines.line(line(plan, query, limit, form));
                 lines.flush();
             }
@@ -217,7 +284,7 @@ final class GraphQueryRoutes {
             for (ConflictChoice each : merge.resolutions().orElse(List.of())) {
                 resolutions.put(each.conflict(), MergeRoutes.choice(each.take(), each.value()));
             }
-            String into = RestContext.branch(merge.into());
+            String into = Parameters.branch(merge.into());
             return new Target.OfMerge(
                     MergeRequest.of(merge.from(), into, principal.actor()).resolving(resolutions));
         }
@@ -231,7 +298,7 @@ final class GraphQueryRoutes {
 
     private Comparison line(ComparisonPlan plan, SavedQuery query, int limit, CellViews.Form form) {
         try {
-            return view(plan, query, queries().compare(plan, query, limit), form);
+            return view(plan, query, graphQueries.compare(plan, query, limit), form);
         } catch (HedgerowException e) {
             return line(plan, query, List.of(), Optional.of(e));
         }

@@ -1,78 +1,99 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Graph.CreateGraph;
 import dev.hedgerow.api.Graph.RenameGraph;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.GraphEndpoints.DeleteGraphRequest;
+import dev.hedgerow.api.GraphEndpoints.ForkGraphRequest;
+import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
+import dev.hedgerow.api.GraphEndpoints.RenameGraphRequest;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.server.cell.CellRoutes;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.OperationViews;
 import dev.hedgerow.server.rest.view.RowViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Progress;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.GraphUseCases.Order;
+import dev.hedgerow.service.OperationUseCases;
 import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.StorageUseCases;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** REST routes for graphs, {@code /v1/graphs}. */
-final class GraphRoutes {
-    private final RestContext restContext;
+public final class GraphRoutes {
+    private final GraphUseCases graphs;
+    private final StorageUseCases storage;
+    private final OperationUseCases operations;
 
-    GraphRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public GraphRoutes(
+            GraphUseCases graphs, StorageUseCases storage, OperationUseCases operations) {
+        this.graphs = graphs;
+        this.storage = storage;
+        this.operations = operations;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs", this::list),
-                Route.post("/v1/graphs", this::create),
-                Route.get("/v1/graphs/{graph}", this::show),
-                Route.delete("/v1/graphs/{graph}", this::delete),
-                Route.post("/v1/graphs/{graph}/rename", this::rename),
-                Route.post("/v1/graphs/{graph}/fork", this::fork),
-                Route.get("/v1/graphs/{graph}/dump", this::dump),
-                Route.put("/v1/graphs/{graph}/dump", this::loadDump).asUpload());
+                Route.of(GraphEndpoints.LIST_GRAPHS, this::list),
+                Route.of(GraphEndpoints.CREATE_GRAPH, this::create)
+                        .needs(AccessLevel.WRITE, "create a graph"),
+                Route.of(GraphEndpoints.SHOW_GRAPH, this::show),
+                Route.of(GraphEndpoints.DELETE_GRAPH, this::delete),
+                Route.of(GraphEndpoints.RENAME_GRAPH, this::rename)
+                        .needs(AccessLevel.WRITE, "rename a graph"),
+                Route.replying(GraphEndpoints.FORK_GRAPH, this::fork)
+                        .needs(AccessLevel.WRITE, "fork a graph"),
+                Route.replying(GraphEndpoints.DUMP_GRAPH, this::dump),
+                Route.of(GraphEndpoints.LOAD_DUMP, this::loadDump)
+                        .needs(AccessLevel.ADMINISTER, "load a dump"));
     }
 
-    private Reply list(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters("match", "limit", "after", "sort"));
-        int limit = RestContext.limit(call);
-        var graphs = restContext.useCases().graphs();
-        Optional<Order> order = order(call.given("sort").orElse("name"));
+    private Graph.Page list(Call call, ListGraphsRequest request) {
+        Principal principal = call.principal();
+        int limit = request.page().limit();
+        Optional<Order> order = order(request.sort().orElse("name"));
         if (order.isPresent()) {
             var page =
                     graphs.ordered(
                             principal,
-                            call.given("match").orElse("*"),
+                            request.match().orElse("*"),
                             order.get(),
-                            call.intParameter("after", 0, Integer.MAX_VALUE - limit, 0),
+                            Parameters.integer(
+                                    "after",
+                                    request.page().after(),
+                                    0,
+                                    Integer.MAX_VALUE - limit,
+                                    0),
                             limit);
-            return Reply.ok(
-                    new Graph.Page(
-                            page.graphs().stream().map(GraphViews::graph).toList(),
-                            page.next().map(String::valueOf)));
+            return new Graph.Page(
+                    page.graphs().stream().map(GraphViews::graph).toList(),
+                    page.next().map(String::valueOf));
         }
         List<CatalogEntry> entries =
-                graphs.list(principal, call.given("match").orElse("*"), call.query("after"), limit);
-        Optional<String> next =
-                entries.size() == limit ? Optional.of(entries.getLast().name()) : Optional.empty();
-        return Reply.ok(
-                new Graph.Page(
-                        entries.stream()
-                                .map(each -> graphs.show(principal, each.id().value()))
-                                .map(GraphViews::graph)
-                                .toList(),
-                        next));
+                graphs.list(principal, request.match().orElse("*"), request.page().after(), limit);
+        Optional<String> next = request.page().next(entries, last -> last.name());
+        return new Graph.Page(
+                entries.stream()
+                        .map(each -> graphs.show(principal, each.id().value()))
+                        .map(GraphViews::graph)
+                        .toList(),
+                next);
     }
 
     /** Empty for the order by name, whose pages need not look at other graphs. */
@@ -89,101 +110,65 @@ final class GraphRoutes {
         };
     }
 
-    private Reply create(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "create a graph");
-        CreateGraph body = call.body(CreateGraph.class);
+    private Graph create(Call call, CreateGraph body) {
         var made =
-                restContext
-                        .useCases()
-                        .graphs()
-                        .create(
-                                principal,
-                                body.name(),
-                                body.schema().orElse(Schemas.OPEN),
-                                body.file().orElse(body.name() + ".pg"),
-                                CellRoutes.requirements(body.placement()),
-                                call.key());
-        return Reply.json(201, GraphViews.graph(made));
+                graphs.create(
+                        call.principal(),
+                        body.name(),
+                        body.schema().orElse(Schemas.OPEN),
+                        body.file().orElse(body.name() + ".pg"),
+                        requirements(body.placement()),
+                        call.key());
+        return GraphViews.graph(made);
     }
 
-    private Reply show(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(
-                GraphViews.graph(
-                        restContext.useCases().graphs().show(principal, RestContext.graph(call))));
+    private Graph show(Call call, OfGraph request) {
+        return GraphViews.graph(graphs.show(call.principal(), request.graph()));
     }
 
-    private Reply delete(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("purge"));
-        String graph = RestContext.graph(call);
+    private Operation delete(Call call, DeleteGraphRequest request) {
+        Principal principal = call.principal();
+        String graph = request.graph();
         OperationId operation =
-                RestContext.flag(call, "purge")
-                        ? restContext.useCases().storage().purge(principal, graph, call.key())
-                        : restContext.useCases().graphs().delete(principal, graph, call.key());
-        return Reply.json(
-                202,
-                OperationViews.seen(
-                        restContext.useCases().operations().show(principal, operation)));
+                request.purge()
+                        ? storage.purge(principal, graph, call.key())
+                        : graphs.delete(principal, graph, call.key());
+        return OperationViews.seen(operations.show(principal, operation));
     }
 
-    private Reply rename(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "rename a graph");
-        RenameGraph body = call.body(RenameGraph.class);
-        return Reply.ok(
-                GraphViews.graph(
-                        restContext
-                                .useCases()
-                                .graphs()
-                                .rename(
-                                        principal,
-                                        RestContext.graph(call),
-                                        body.name(),
-                                        call.key())));
+    private Graph rename(Call call, RenameGraphRequest request) {
+        RenameGraph body = request.body();
+        return GraphViews.graph(
+                graphs.rename(call.principal(), request.graph(), body.name(), call.key()));
     }
 
-    private Reply fork(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "fork a graph");
-        History.Fork body = call.body(History.Fork.class);
-        ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
-        var fork = new GraphUseCases.Fork(RestContext.graph(call), at, body.name(), call.key());
-        return MergeRoutes.written(
-                call,
-                progress ->
-                        RowViews.written(
-                                restContext.useCases().graphs().fork(principal, fork, progress)));
+    private Reply fork(Call call, ForkGraphRequest request) {
+        History.Fork body = request.body();
+        ViewAddress at = Parameters.view(body.at());
+        var fork = new GraphUseCases.Fork(request.graph(), at, body.name(), call.key());
+        return Progress.written(
+                call, progress -> RowViews.written(graphs.fork(call.principal(), fork, progress)));
     }
 
-    private Reply dump(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        Consumer<Consumer<byte[]>> dump =
-                restContext.useCases().graphs().dump(principal, RestContext.graph(call));
+    private Reply dump(Call call, OfGraph request) {
+        Consumer<Consumer<byte[]>> dump = graphs.dump(call.principal(), request.graph());
         return Reply.lines(lines ->
                 dump.accept(line -> {
                     // a dump ends when its token becomes invalid
-                    var _ = restContext.authenticated(call);
+                    var _ = call.reauthenticate();
                     lines.raw(line);
                 }));
     }
 
-    private Reply loadDump(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "load a dump");
-        return Reply.json(
-                201,
-                GraphViews.graph(
-                        restContext
-                                .useCases()
-                                .graphs()
-                                .loadDump(
-                                        principal,
-                                        RestContext.graph(call),
-                                        call.stream(),
-                                        call.key())));
+    private Graph loadDump(Call call, OfGraph request) {
+        return GraphViews.graph(
+                graphs.loadDump(call.principal(), request.graph(), call.stream(), call.key()));
+    }
+
+    /** Where a new graph must go. */
+    public static Requirements requirements(Optional<Cell.Requirements> given) {
+        return given.map(each ->
+                        new Requirements(each.tier(), each.zone(), each.cell(), each.parent()))
+                .orElse(Requirements.NONE);
     }
 }

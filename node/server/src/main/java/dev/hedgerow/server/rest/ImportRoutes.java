@@ -6,7 +6,11 @@ import dev.hedgerow.api.Import.ImportEnded;
 import dev.hedgerow.api.Import.ImportFile;
 import dev.hedgerow.api.Import.LoadImport;
 import dev.hedgerow.api.Import.LoadedImport;
-import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.ImportEndpoints;
+import dev.hedgerow.api.ImportEndpoints.LoadImportRequest;
+import dev.hedgerow.api.ImportEndpoints.OfImport;
+import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
+import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.ImportOptions;
@@ -21,16 +25,15 @@ import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.EventSink;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.imports.ImportFolder;
 import dev.hedgerow.server.imports.ImportFolders;
 import dev.hedgerow.server.imports.ImportLoad;
 import dev.hedgerow.server.rest.view.ImportProposal;
 import dev.hedgerow.server.rest.view.RowViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Progress;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
 import java.io.BufferedOutputStream;
@@ -51,38 +54,35 @@ import org.jspecify.annotations.Nullable;
  * REST routes for imports of files, {@code /v1/imports}. The caller chooses the id of an import and
  * sends its files, asks for proposals, and loads the last one.
  */
-final class ImportRoutes {
+public final class ImportRoutes {
     private static final String ACTION = "import files";
     private static final int ID_MAX = 64;
     private static final int SAMPLE = 5;
     private static final int NAME_CHARACTERS = 6;
     private static final int ROWS_PER_REPORT = 1000;
 
-    private final RestContext restContext;
+    private final ImportLoad.Target target;
     private final ImportFolders folders;
     private final Ids ids;
 
-    ImportRoutes(RestContext restContext, Path uploads, Environment environment) {
-        this.restContext = restContext;
+    public ImportRoutes(ImportLoad.Target target, Path uploads, Environment environment) {
+        this.target = target;
         this.folders = new ImportFolders(uploads, environment);
         this.ids = new Ids(environment);
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.put("/v1/imports/{import}/files/{file}", this::receive).asUpload(),
-                Route.post("/v1/imports/{import}/proposal", this::propose),
-                Route.post("/v1/imports/{import}/load", this::load),
-                Route.delete("/v1/imports/{import}", this::end));
+                Route.of(ImportEndpoints.SEND_IMPORT_FILE, this::receive)
+                        .needs(AccessLevel.WRITE, ACTION),
+                Route.replying(ImportEndpoints.PROPOSE_IMPORT, this::propose)
+                        .needs(AccessLevel.WRITE, ACTION),
+                Route.replying(ImportEndpoints.LOAD_IMPORT, this::load)
+                        .needs(AccessLevel.WRITE, ACTION),
+                Route.of(ImportEndpoints.END_IMPORT, this::end).needs(AccessLevel.WRITE, ACTION));
     }
 
-    private Principal caller(Call call) {
-        // the gateway has taken the call to the cell of that graph
-        return restContext.caller(call.allowQueryParameters("graph"), AccessLevel.WRITE, ACTION);
-    }
-
-    private static String id(Call call) {
-        String id = call.parameter("import");
+    private static String id(String id) {
         if (!id.matches("[A-Za-z0-9-]{1,%d}".formatted(ID_MAX))) {
             throw Call.invalid(
                     "The id of an import has 1 to %d letters, digits and hyphens"
@@ -91,32 +91,29 @@ final class ImportRoutes {
         return id;
     }
 
-    private Reply receive(Call call) {
-        Principal principal = caller(call);
-        String name = call.parameter("file");
+    private ImportFile receive(Call call, SendImportFileRequest request) {
+        String name = request.file();
         long bytes =
-                folders.open(principal.account(), id(call), restContext.validity(call))
+                folders.open(call.principal().account(), id(request.id()), call.validity())
                         .receive(name, call.stream());
-        return Reply.ok(new ImportFile(name, bytes));
+        return new ImportFile(name, bytes);
     }
 
-    private Reply end(Call call) {
-        folders.end(caller(call).account(), id(call));
-        return Reply.ok(new ImportEnded(id(call)));
+    private ImportEnded end(Call call, OfImport request) {
+        folders.end(call.principal().account(), id(request.id()));
+        return new ImportEnded(id(request.id()));
     }
 
-    private Reply propose(Call call) {
-        Principal principal = caller(call);
-        ImportChoices body = call.body(ImportChoices.class);
-        ImportFolder folder = folders.find(principal.account(), id(call));
+    private Reply propose(Call call, ProposeImportRequest request) {
+        Principal principal = call.principal();
+        ImportChoices body = request.body();
+        ImportFolder folder = folders.find(principal.account(), id(request.id()));
         return answer(
                 call,
                 "proposal",
                 progress ->
                         folder.use(() ->
-                                restContext
-                                        .useCases()
-                                        .rows()
+                                target.rows()
                                         .analyze(
                                                 principal,
                                                 account ->
@@ -195,9 +192,8 @@ final class ImportRoutes {
                         leftOut.add(column);
                     } else {
                         each.refersTo()
-                                .ifPresent(target ->
-                                        references.put(
-                                                column, InputFile.TableColumn.parse(target)));
+                                .ifPresent(other ->
+                                        references.put(column, InputFile.TableColumn.parse(other)));
                     }
                 });
         var table =
@@ -229,24 +225,19 @@ final class ImportRoutes {
     private Schema export(Principal principal, String graph, Path file) {
         try (var writer =
                 new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
-            var rows = restContext.useCases().rows();
             // the import changes the head, whatever is released
-            var head = rows.pin(principal, graph, ViewAddress.MAIN, false);
-            rows.export(principal, graph, head, writer);
-            return restContext
-                    .useCases()
-                    .schemas()
-                    .show(principal, graph, head.address(), false)
-                    .schema();
+            var head = target.rows().pin(principal, graph, ViewAddress.MAIN, false);
+            target.rows().export(principal, graph, head, writer);
+            return target.schemas().show(principal, graph, head.address(), false).schema();
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The rows of %s cannot be written".formatted(graph));
         }
     }
 
-    private Reply load(Call call) {
-        Principal principal = caller(call);
-        LoadImport body = call.body(LoadImport.class);
-        ImportFolder folder = folders.find(principal.account(), id(call));
+    private Reply load(Call call, LoadImportRequest request) {
+        Principal principal = call.principal();
+        LoadImport body = request.body();
+        ImportFolder folder = folders.find(principal.account(), id(request.id()));
         return answer(
                 call,
                 "written",
@@ -254,7 +245,7 @@ final class ImportRoutes {
                     String prefix = principal.scope().branches().orElse("");
                     var load =
                             new ImportLoad(
-                                    restContext.useCases(),
+                                    target,
                                     principal,
                                     folder,
                                     new ImportLoad.Request(
@@ -278,22 +269,11 @@ final class ImportRoutes {
         return id.substring(id.length() - NAME_CHARACTERS);
     }
 
-    /** A response that may take long. Clients that accept events get the progress. */
     private static Reply answer(Call call, String name, Function<InputFile.Progress, Object> work) {
-        if (!call.accepts("text/event-stream")) {
-            return Reply.ok(work.apply(InputFile.Progress.NONE));
-        }
-        return Reply.events(events -> {
-            try {
-                events.send(
-                        name, work.apply((unit, done, total) -> report(events, unit, done, total)));
-            } catch (HedgerowException e) {
-                events.send("problem", Problems.document(e));
-            }
-        });
-    }
-
-    private static void report(EventSink events, String unit, long done, long total) {
-        events.send("progress", new Operation.Progress(done, Optional.of(total), unit, ""));
+        return Progress.reply(
+                call,
+                name,
+                progress ->
+                        work.apply((unit, done, total) -> progress.report(done, total, unit, "")));
     }
 }

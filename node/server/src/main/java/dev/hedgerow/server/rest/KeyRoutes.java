@@ -2,68 +2,58 @@ package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.AccessKey.CreateKey;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.api.TableEndpoints.OfKey;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.KeyUseCases;
-import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.TableKeys.TableKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** REST routes for access keys of the DynamoDB API, {@code /v1/keys}. */
-final class KeyRoutes {
-    private final RestContext restContext;
+public final class KeyRoutes {
+    private final KeyUseCases keys;
 
-    KeyRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public KeyRoutes(KeyUseCases keys) {
+        this.keys = keys;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/keys", this::list),
-                Route.post("/v1/keys", this::create),
-                Route.delete("/v1/keys/{key}", this::revoke));
+                Route.of(TableEndpoints.LIST_KEYS, this::list),
+                Route.of(TableEndpoints.CREATE_KEY, this::create)
+                        .needs(AccessLevel.ADMINISTER, "create access keys"),
+                Route.of(TableEndpoints.REVOKE_KEY, this::revoke));
     }
 
-    private KeyUseCases keys() {
-        return restContext.useCases().keys();
-    }
-
-    private Reply create(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "create access keys");
-        CreateKey body = call.body(CreateKey.class);
+    private AccessKey create(Call call, CreateKey body) {
         var requested =
                 KeyUseCases.KeyRequest.of(
                         body.name(),
                         body.tables(),
                         body.actions(),
                         body.validSeconds().map(Duration::ofSeconds));
-        KeyUseCases.KeyDetails made = keys().create(principal, requested, call.key());
-        return Reply.json(201, key(made.key(), made.secret()));
+        KeyUseCases.KeyDetails made = keys.create(call.principal(), requested, call.key());
+        return key(made.key(), made.secret());
     }
 
-    private Reply list(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        List<TableKey> keys = keys().list(principal, call.query("after"), limit);
-        Optional<String> next =
-                keys.size() == limit ? Optional.of(keys.getLast().id()) : Optional.empty();
-        return Reply.ok(
-                new AccessKey.Page(
-                        keys.stream().map(key -> key(key, Optional.empty())).toList(), next));
+    private AccessKey.Page list(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<TableKey> found = keys.list(call.principal(), page.after(), limit);
+        Optional<String> next = page.next(found, last -> last.id());
+        return new AccessKey.Page(
+                found.stream().map(key -> key(key, Optional.empty())).toList(), next);
     }
 
-    private Reply revoke(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        String id = call.parameter("key");
-        String name = keys().revoke(principal, id, call.key());
-        return Reply.ok(new AccessKey.Revoked(id, name));
+    private AccessKey.Revoked revoke(Call call, OfKey request) {
+        String id = request.key();
+        String name = keys.revoke(call.principal(), id, call.key());
+        return new AccessKey.Revoked(id, name);
     }
 
     private static AccessKey key(TableKey key, Optional<String> secret) {

@@ -1,20 +1,20 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.LoadInGraph;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.LoadRequest;
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.EventSink;
-import dev.hedgerow.server.http.Form;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.RowViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Form;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Progress;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.RowUseCases;
@@ -28,23 +28,25 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** REST route that loads files of a form, or rows of a stream, into a graph. */
-final class LoadRoute {
+public final class LoadRoute {
     private static final Set<String> FIELDS =
             Set.of("on", "message", "mode", "preview", "nulls", "node", "edge", "rows");
 
-    private final RestContext restContext;
+    private final RowUseCases rows;
 
-    LoadRoute(RestContext restContext) {
-        this.restContext = restContext;
+    public LoadRoute(RowUseCases rows) {
+        this.rows = rows;
     }
 
-    List<Route> routes() {
-        return List.of(Route.post("/v1/graphs/{graph}/load", this::load).asUpload());
+    public List<Route> routes() {
+        return List.of(
+                Route.replying(RowEndpoints.LOAD, this::load)
+                        .needs(AccessLevel.WRITE, "load rows"));
     }
 
     /** The files and options of a load. */
     private interface Inputs extends AutoCloseable {
-        /** A field of the form, or a query parameter. */
+        /** A field of the form, which overrides the query parameter. */
         Optional<String> field(String name);
 
         List<RowSource> sources();
@@ -53,50 +55,37 @@ final class LoadRoute {
         void close();
     }
 
-    private Reply load(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters("on", "message", "mode", "preview"),
-                        AccessLevel.WRITE,
-                        "load rows");
+    private Reply load(Call call, LoadInGraph request) {
         Inputs inputs = call.sends("multipart/form-data") ? form(call) : stream(call);
-        if (!call.accepts("text/event-stream")) {
-            try (inputs) {
-                return Reply.ok(load(call, principal, inputs, (_, _) -> {}));
-            }
-        }
-        return Reply.events(events -> {
-            try (inputs) {
-                events.send(
-                        "written",
-                        load(
-                                call,
-                                principal,
-                                inputs,
-                                (rows, bytes) -> progress(events, rows, bytes)));
-            } catch (HedgerowException e) {
-                events.send("problem", Problems.document(e));
-            }
-        });
+        return Progress.reply(
+                call,
+                "written",
+                progress -> {
+                    try (inputs) {
+                        return load(call, request, inputs, progress);
+                    }
+                });
     }
 
-    private WriteResult load(
-            Call call, Principal principal, Inputs inputs, LoadRequest.Progress progress) {
+    private WriteResult load(Call call, LoadInGraph request, Inputs inputs, Progress progress) {
+        Principal principal = call.principal();
         var read = new AtomicLong();
         var load =
                 new RowUseCases.Load(
-                        RestContext.branch(inputs.field("on")),
+                        Parameters.branch(inputs.field("on").or(request::on)),
                         inputs.sources(),
-                        inputs.field("message").orElse(""),
+                        inputs.field("message").or(request::message).orElse(""),
                         call.key(),
-                        (rows, bytes) -> {
-                            read.set(rows);
-                            progress.at(rows, bytes);
+                        (count, bytes) -> {
+                            read.set(count);
+                            progress.report(count, 0, "rows", bytes + " bytes read");
                         },
-                        inputs.field("mode").map(LoadRoute::mode).orElse(LoadRequest.Mode.MERGE));
-        RowUseCases rows = restContext.useCases().rows();
-        String graph = RestContext.graph(call);
-        boolean preview = inputs.field("preview").map(LoadRoute::bool).orElse(false);
+                        inputs.field("mode")
+                                .or(request::mode)
+                                .map(LoadRoute::mode)
+                                .orElse(LoadRequest.Mode.MERGE));
+        String graph = request.graph();
+        boolean preview = inputs.field("preview").map(LoadRoute::bool).orElse(request.preview());
         WriteResult result =
                 preview
                         ? RowViews.previewed(rows.previewLoad(principal, graph, load))
@@ -125,18 +114,12 @@ final class LoadRoute {
         };
     }
 
-    private static void progress(EventSink events, long rows, long bytes) {
-        events.send(
-                "progress",
-                new Operation.Progress(rows, Optional.of(0L), "rows", bytes + " bytes read"));
-    }
-
     private Inputs stream(Call call) {
         RowSource source = JsonLines.of(call.stream(), "rows", OptionalLong.empty());
         return new Inputs() {
             @Override
             public Optional<String> field(String name) {
-                return call.given(name);
+                return Optional.empty();
             }
 
             @Override
@@ -161,7 +144,7 @@ final class LoadRoute {
                                     .formatted(name));
                 }
             }
-            return new FormInputs(call, form);
+            return new FormInputs(form);
         } catch (RuntimeException | Error e) {
             form.close();
             throw e;
@@ -170,12 +153,12 @@ final class LoadRoute {
 
     /** The files of a form, with the mappings in its fields. */
     private static final class FormInputs implements Inputs {
-        private final Call call;
+
         private final Form form;
         private final List<RowSource> sources = new ArrayList<>();
 
-        FormInputs(Call call, Form form) {
-            this.call = call;
+        FormInputs(Form form) {
+
             this.form = form;
             Optional<Set<String>> nulls = form.field("nulls").map(FormInputs::words);
             for (String text : form.fields("node")) {
@@ -221,7 +204,7 @@ final class LoadRoute {
 
         @Override
         public Optional<String> field(String name) {
-            return form.field(name).or(() -> call.given(name));
+            return form.field(name);
         }
 
         @Override

@@ -1,14 +1,17 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Release.AcquireLock;
 import dev.hedgerow.api.Release.Lock;
+import dev.hedgerow.api.ReleaseEndpoints;
+import dev.hedgerow.api.ReleaseEndpoints.AcquireLockRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ReleaseLockRequest;
 import dev.hedgerow.query.LockClaim;
 import dev.hedgerow.query.LockView;
 import dev.hedgerow.query.MaterializationLocks;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.ReleaseUseCases;
 import java.time.Duration;
@@ -16,25 +19,23 @@ import java.util.List;
 import java.util.Optional;
 
 /** Routes for the materialization lock of a graph. */
-final class LockRoutes {
-    private static final String PATH = "/v1/graphs/{graph}/lock";
+public final class LockRoutes {
 
-    private final RestContext restContext;
+    private final ReleaseUseCases releases;
 
-    LockRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public LockRoutes(ReleaseUseCases releases) {
+        this.releases = releases;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get(PATH, this::show),
-                Route.post(PATH, this::acquire),
-                Route.delete(PATH, this::release));
+                Route.of(ReleaseEndpoints.SHOW_LOCK, this::show),
+                Route.of(ReleaseEndpoints.ACQUIRE_LOCK, this::acquire),
+                Route.of(ReleaseEndpoints.RELEASE_LOCK, this::release));
     }
 
     /** The token of a lock that the caller holds. */
-    static Optional<String> token(Call call) {
-        Optional<String> token = call.header("X-Materialization-Lock-Token");
+    static Optional<String> token(Optional<String> token) {
         // a script with an unset variable must not break the lock of another holder
         if (token.filter(String::isBlank).isPresent()) {
             throw Call.invalid("The token of the materialization lock is empty");
@@ -42,13 +43,11 @@ final class LockRoutes {
         return token;
     }
 
-    private Reply show(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(view(principal, RestContext.graph(call), Optional.empty()));
+    private Lock show(Call call, OfGraph request) {
+        return view(call.principal(), request.graph(), Optional.empty());
     }
 
     private Lock view(Principal principal, String graph, Optional<LockClaim> claim) {
-        ReleaseUseCases releases = restContext.useCases().releases();
         Optional<LockView> lock = releases.lock(principal, graph);
         return new Lock(
                 graph,
@@ -61,13 +60,12 @@ final class LockRoutes {
                 claim.map(LockClaim::token));
     }
 
-    private Reply acquire(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        AcquireLock body = call.body(AcquireLock.class);
-        String graph = RestContext.graph(call);
+    private Lock acquire(Call call, AcquireLockRequest request) {
+        Principal principal = call.principal();
+        AcquireLock body = request.body();
+        String graph = request.graph();
         Duration lease = body.leaseMs().map(Duration::ofMillis).orElse(MaterializationLocks.LEASE);
-        ReleaseUseCases releases = restContext.useCases().releases();
-        Optional<String> token = token(call);
+        Optional<String> token = token(request.lockToken());
         LockClaim claim =
                 token.isPresent()
                         ? releases.renewLock(principal, graph, token.get(), lease)
@@ -78,13 +76,12 @@ final class LockRoutes {
                                         .orElseThrow(() ->
                                                 Call.invalid("A lock needs 'holder', a name")),
                                 lease);
-        return Reply.ok(view(principal, graph, Optional.of(claim)));
+        return view(principal, graph, Optional.of(claim));
     }
 
-    private Reply release(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        String graph = RestContext.graph(call);
-        restContext.useCases().releases().releaseLock(principal, graph, token(call));
-        return Reply.ok(view(principal, graph, Optional.empty()));
+    private Lock release(Call call, ReleaseLockRequest request) {
+        String graph = request.graph();
+        releases.releaseLock(call.principal(), graph, token(request.lockToken()));
+        return view(call.principal(), graph, Optional.empty());
     }
 }

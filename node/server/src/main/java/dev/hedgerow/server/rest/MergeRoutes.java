@@ -3,7 +3,12 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.Merge;
 import dev.hedgerow.api.History.PreviewMerge;
-import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.MergeInGraph;
+import dev.hedgerow.api.MergeEndpoints.PickRequest;
+import dev.hedgerow.api.MergeEndpoints.PreviewMergeRequest;
+import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
+import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeConflict;
@@ -14,84 +19,83 @@ import dev.hedgerow.graph.MergeRequest.Source;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.EventSink;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.ConflictViews;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.RowViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Progress;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.MergeUseCases;
 import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.RowUseCases;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * REST routes that preview and execute three-way merges: {@code /v1/graphs/{graph}/merge}, {@code
  * /revert} and {@code /cherry-pick}.
  */
-final class MergeRoutes {
-    private final RestContext restContext;
+public final class MergeRoutes {
+    private final RowUseCases rows;
+    private final MergeUseCases merges;
 
-    MergeRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public MergeRoutes(RowUseCases rows, MergeUseCases merges) {
+        this.rows = rows;
+        this.merges = merges;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.post("/v1/graphs/{graph}/merge", this::merge),
-                Route.post("/v1/graphs/{graph}/merge/preview", this::preview),
-                Route.post("/v1/graphs/{graph}/merge/unify", this::unify),
-                Route.post("/v1/graphs/{graph}/revert", call -> pick(call, Source.REVERT)),
-                Route.post(
-                        "/v1/graphs/{graph}/revert/preview",
-                        call -> previewPick(call, Source.REVERT)),
-                Route.post(
-                        "/v1/graphs/{graph}/cherry-pick", call -> pick(call, Source.CHERRY_PICK)),
-                Route.post(
-                        "/v1/graphs/{graph}/cherry-pick/preview",
-                        call -> previewPick(call, Source.CHERRY_PICK)));
+                Route.replying(MergeEndpoints.MERGE, this::merge).needs(AccessLevel.WRITE, "merge"),
+                Route.of(MergeEndpoints.PREVIEW_MERGE, this::preview),
+                Route.of(MergeEndpoints.UNIFY_DUPLICATES, this::unify)
+                        .needs(AccessLevel.WRITE, "unify duplicates"),
+                Route.replying(
+                                MergeEndpoints.REVERT,
+                                (call, request) -> pick(call, request, Source.REVERT))
+                        .needs(AccessLevel.WRITE, Source.REVERT.verb()),
+                Route.of(
+                        MergeEndpoints.PREVIEW_REVERT,
+                        (call, request) -> previewPick(call, request, Source.REVERT)),
+                Route.replying(
+                                MergeEndpoints.CHERRY_PICK,
+                                (call, request) -> pick(call, request, Source.CHERRY_PICK))
+                        .needs(AccessLevel.WRITE, Source.CHERRY_PICK.verb()),
+                Route.of(
+                        MergeEndpoints.PREVIEW_CHERRY_PICK,
+                        (call, request) -> previewPick(call, request, Source.CHERRY_PICK)));
     }
 
-    private Reply preview(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return preview(call, principal, Source.BRANCH, call.body(PreviewMerge.class));
+    private History.MergePreview preview(Call call, PreviewMergeRequest request) {
+        return preview(call, request.graph(), Source.BRANCH, request.body());
     }
 
-    private Reply unify(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "unify duplicates");
-        History.Unify body = call.body(History.Unify.class);
+    private WriteResult unify(Call call, UnifyDuplicatesRequest request) {
+        History.Unify body = request.body();
 
-        return Reply.ok(
-                RowViews.written(
-                        restContext
-                                .useCases()
-                                .rows()
-                                .unify(
-                                        principal,
-                                        RestContext.graph(call),
-                                        body.from(),
-                                        RestContext.branch(body.into()),
-                                        body.message(),
-                                        call.key())));
+        return RowViews.written(
+                rows.unify(
+                        call.principal(),
+                        request.graph(),
+                        body.from(),
+                        Parameters.branch(body.into()),
+                        body.message(),
+                        call.key()));
     }
 
-    private Reply previewPick(Call call, Source source) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        History.PreviewPick body = call.body(History.PreviewPick.class);
+    private History.MergePreview previewPick(Call call, PreviewPickRequest request, Source source) {
+        History.PreviewPick body = request.body();
         return preview(
                 call,
-                principal,
+                request.graph(),
                 source,
                 new PreviewMerge(
                         body.commit(),
@@ -102,8 +106,10 @@ final class MergeRoutes {
                         body.after()));
     }
 
-    private Reply preview(Call call, Principal principal, Source source, PreviewMerge body) {
-        String into = RestContext.branch(body.into());
+    private History.MergePreview preview(
+            Call call, String graph, Source source, PreviewMerge body) {
+        Principal principal = call.principal();
+        String into = Parameters.branch(body.into());
         int limit = body.limit().orElse(MergeConflict.LISTED_MAX);
         if (limit < 0 || limit > MergeConflict.LISTED_MAX) {
             throw Call.invalid("'limit' is 0 to %d".formatted(MergeConflict.LISTED_MAX));
@@ -112,31 +118,26 @@ final class MergeRoutes {
         var requested =
                 new MergeUseCases.Preview(
                         source, body.from(), into, heads(body.ifFrom(), body.ifHead()), listing);
-        var namedPreview =
-                restContext
-                        .useCases()
-                        .merges()
-                        .preview(principal, RestContext.graph(call), requested);
+        var namedPreview = merges.preview(principal, graph, requested);
         MergePreview preview = namedPreview.preview();
         List<MergeConflict> conflicts = preview.conflicts();
-        return Reply.ok(
-                new History.MergePreview(
-                        namedPreview.graph(),
-                        body.from(),
-                        into,
-                        preview.from().toString(),
-                        preview.into().toString(),
-                        GraphViews.counts(preview.counts()),
-                        restContext.changes(
-                                principal, call, preview.changes(), preview.from(), preview.into()),
-                        namedPreview.schema(),
-                        conflicts.stream().map(ConflictViews::conflict).toList(),
-                        preview.inConflict(),
-                        preview.violations(),
-                        preview.isTruncated(),
-                        conflicts.size() == limit && limit > 0
-                                ? Optional.of(conflicts.getLast().id())
-                                : Optional.empty()));
+        return new History.MergePreview(
+                namedPreview.graph(),
+                body.from(),
+                into,
+                preview.from().toString(),
+                preview.into().toString(),
+                GraphViews.counts(preview.counts()),
+                RowRoutes.changes(
+                        rows, principal, graph, preview.changes(), preview.from(), preview.into()),
+                namedPreview.schema(),
+                conflicts.stream().map(ConflictViews::conflict).toList(),
+                preview.inConflict(),
+                preview.violations(),
+                preview.isTruncated(),
+                conflicts.size() == limit && limit > 0
+                        ? Optional.of(conflicts.getLast().id())
+                        : Optional.empty());
     }
 
     static MergeRequest.Heads heads(Optional<String> from, Optional<String> into) {
@@ -144,19 +145,15 @@ final class MergeRoutes {
                 from.map(GraphUseCases::commit), into.map(GraphUseCases::commit));
     }
 
-    private Reply merge(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "merge");
-        return merge(call, principal, Source.BRANCH, call.body(Merge.class));
+    private Reply merge(Call call, MergeInGraph request) {
+        return merge(call, request.graph(), Source.BRANCH, request.body());
     }
 
-    private Reply pick(Call call, Source source) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, source.verb());
-        History.Pick body = call.body(History.Pick.class);
+    private Reply pick(Call call, PickRequest request, Source source) {
+        History.Pick body = request.body();
         return merge(
                 call,
-                principal,
+                request.graph(),
                 source,
                 new Merge(
                         body.commit(),
@@ -168,9 +165,9 @@ final class MergeRoutes {
                         body.message()));
     }
 
-    private Reply merge(Call call, Principal principal, Source source, Merge body) {
-        String into = RestContext.branch(body.into());
-        String graph = RestContext.graph(call);
+    private Reply merge(Call call, String graph, Source source, Merge body) {
+        String into = Parameters.branch(body.into());
+        Principal principal = call.principal();
         var merge =
                 new MergeUseCases.Merge(
                         source,
@@ -181,34 +178,8 @@ final class MergeRoutes {
                         heads(body.ifFrom(), body.ifHead()),
                         body.message().orElse(""),
                         call.key());
-        return written(
-                call,
-                progress ->
-                        written(
-                                restContext
-                                        .useCases()
-                                        .merges()
-                                        .merge(principal, graph, merge, progress),
-                                into));
-    }
-
-    /** The result of a write that may take long. Clients that accept events get its progress. */
-    static Reply written(Call call, Function<MergeRequest.Progress, WriteResult> write) {
-        if (!call.accepts("text/event-stream")) {
-            return Reply.ok(write.apply(_ -> {}));
-        }
-        return Reply.events(events -> {
-            try {
-                events.send("written", write.apply(rows -> progress(events, rows)));
-            } catch (HedgerowException e) {
-                events.send("problem", Problems.document(e));
-            }
-        });
-    }
-
-    private static void progress(EventSink events, long rows) {
-        events.send(
-                "progress", new Operation.Progress(rows, Optional.of(0L), "rows", "of this step"));
+        return Progress.written(
+                call, progress -> written(merges.merge(principal, graph, merge, progress), into));
     }
 
     static WriteResult written(MergeUseCases.Merged merged, String into) {
@@ -288,8 +259,7 @@ final class MergeRoutes {
         var requested =
                 new MergeUseCases.Preview(
                         source, body.from(), into, MergeRequest.Heads.ANY, MergePreview.Page.FIRST);
-        MergePreview preview =
-                restContext.useCases().merges().preview(principal, graph, requested).preview();
+        MergePreview preview = merges.preview(principal, graph, requested).preview();
         Set<String> listed =
                 preview.conflicts().stream().map(MergeConflict::id).collect(Collectors.toSet());
         boolean all = preview.inConflict() == listed.size();

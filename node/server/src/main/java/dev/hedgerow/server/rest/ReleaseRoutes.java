@@ -1,50 +1,52 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Release.ChangeRelease;
+import dev.hedgerow.api.ReleaseEndpoints;
+import dev.hedgerow.api.ReleaseEndpoints.ChangeReleaseRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.OperationViews;
 import dev.hedgerow.server.rest.view.QueryViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.GraphUseCases;
-import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.OperationUseCases;
 import dev.hedgerow.service.ReleaseUseCases;
 import dev.hedgerow.service.ReleaseUseCases.ReleaseAction;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Routes for releases, and for reading a graph into memory. */
-final class ReleaseRoutes {
-    private final RestContext restContext;
+public final class ReleaseRoutes {
+    private final ReleaseUseCases releases;
+    private final OperationUseCases operations;
 
-    ReleaseRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public ReleaseRoutes(ReleaseUseCases releases, OperationUseCases operations) {
+        this.releases = releases;
+        this.operations = operations;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs/{graph}/release", this::show),
-                Route.post("/v1/graphs/{graph}/release", this::change),
-                Route.post("/v1/graphs/{graph}/warm", this::warm));
+                Route.of(ReleaseEndpoints.SHOW_RELEASE, this::show),
+                Route.of(ReleaseEndpoints.CHANGE_RELEASE, this::change),
+                Route.of(ReleaseEndpoints.WARM, this::warm).needs(AccessLevel.WRITE, "warm"));
     }
 
-    private Reply show(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("branch"));
-        String branch = RestContext.branch(call.query("branch"));
-        return Reply.ok(
-                QueryViews.status(
-                        restContext
-                                .useCases()
-                                .releases()
-                                .release(principal, RestContext.graph(call), branch)));
+    private Release show(Call call, ShowReleaseRequest request) {
+        String branch = Parameters.branch(Parameters.nonEmpty(request.branch()));
+        return status(releases.release(call.principal(), request.graph(), branch));
     }
 
-    private Reply change(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        ChangeRelease body = call.body(ChangeRelease.class);
+    private Release change(Call call, ChangeReleaseRequest request) {
+        ChangeRelease body = request.body();
         ReleaseAction action =
                 Arrays.stream(ReleaseAction.values())
                         .filter(each -> ResponseFormats.word(each).equals(body.action()))
@@ -53,35 +55,36 @@ final class ReleaseRoutes {
                                 Call.invalid(
                                         "'action' is promote, rollback or follow, not '%s'"
                                                 .formatted(body.action())));
-        return Reply.ok(
-                QueryViews.status(
-                        restContext
-                                .useCases()
-                                .releases()
-                                .change(
-                                        principal,
-                                        RestContext.graph(call),
-                                        RestContext.branch(body.branch()),
-                                        action,
-                                        body.commit().map(GraphUseCases::commit),
-                                        new ReleaseUseCases.Options(
-                                                call.key(),
-                                                LockRoutes.token(call),
-                                                body.reason()))));
+        return status(
+                releases.change(
+                        call.principal(),
+                        request.graph(),
+                        Parameters.branch(body.branch()),
+                        action,
+                        body.commit().map(GraphUseCases::commit),
+                        new ReleaseUseCases.Options(
+                                call.key(), LockRoutes.token(request.lockToken()), body.reason())));
     }
 
-    private Reply warm(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "warm");
-        call.requireNoFields();
-        OperationId operation =
-                restContext
-                        .useCases()
-                        .releases()
-                        .warm(principal, RestContext.graph(call), call.key());
-        return Reply.json(
-                202,
-                OperationViews.seen(
-                        restContext.useCases().operations().show(principal, operation)));
+    private Operation warm(Call call, OfGraph request) {
+        OperationId operation = releases.warm(call.principal(), request.graph(), call.key());
+        return OperationViews.seen(operations.show(call.principal(), operation));
+    }
+
+    private static Release status(ReleaseUseCases.ReleaseStatus status) {
+        return new Release(
+                status.graph(),
+                status.branch(),
+                QueryViews.freshness(status.freshness()),
+                status.release().map(ReleaseRoutes::pinned));
+    }
+
+    private static Release.Pinned pinned(dev.hedgerow.query.Release release) {
+        return new Release.Pinned(
+                release.commit().toString(),
+                release.actor(),
+                ResponseFormats.time(release.since()),
+                release.previous().map(version -> version.commit().toString()),
+                Optional.of(release.version().reason()).filter(reason -> !reason.isEmpty()));
     }
 }

@@ -4,76 +4,80 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.CloseReview;
 import dev.hedgerow.api.Review.DecideConflict;
-import dev.hedgerow.api.Review.DecideReview;
 import dev.hedgerow.api.Review.MergeReview;
 import dev.hedgerow.api.Review.OpenReview;
-import dev.hedgerow.api.Review.ReturnReview;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.CloseReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
+import dev.hedgerow.api.ReviewEndpoints.MergeReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.OfReview;
+import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.ReviewViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Progress;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.MergeUseCases;
-import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.ReviewUseCases;
 import dev.hedgerow.service.ReviewUseCases.DecisionRequest;
 import dev.hedgerow.service.ReviewUseCases.State;
+import dev.hedgerow.service.RowUseCases;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** REST routes for requests to merge a branch, {@code /v1/graphs/{graph}/reviews}. */
-final class ReviewRoutes {
-    private static final String REVIEW = "/v1/graphs/{graph}/reviews/{review}";
+public final class ReviewRoutes {
 
-    private final RestContext restContext;
+    private final ReviewUseCases reviews;
+    private final MergeUseCases merges;
+    private final RowUseCases rows;
 
-    ReviewRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public ReviewRoutes(ReviewUseCases reviews, MergeUseCases merges, RowUseCases rows) {
+        this.reviews = reviews;
+        this.merges = merges;
+        this.rows = rows;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs/{graph}/reviews", this::list),
-                Route.post("/v1/graphs/{graph}/reviews", this::open),
-                Route.get(REVIEW, this::get),
-                Route.get(REVIEW + "/changes", this::changes),
-                Route.get(REVIEW + "/conflicts", this::conflicts),
-                Route.put(REVIEW + "/resolutions", this::decide),
-                Route.post(REVIEW + "/return", this::giveBack),
-                Route.post(REVIEW + "/merge", this::merge),
-                Route.post(REVIEW + "/undo", this::undo),
-                Route.post(REVIEW + "/close", this::close));
+                Route.of(ReviewEndpoints.LIST_REVIEWS, this::list),
+                Route.of(ReviewEndpoints.OPEN_REVIEW, this::open)
+                        .needs(AccessLevel.WRITE, "ask for a merge"),
+                Route.of(ReviewEndpoints.SHOW_REVIEW, this::get),
+                Route.of(ReviewEndpoints.LIST_REVIEW_CHANGES, this::changes),
+                Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
+                Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)
+                        .needs(AccessLevel.WRITE, "decide about conflicts"),
+                Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack),
+                Route.replying(ReviewEndpoints.MERGE_REVIEW, this::merge)
+                        .needs(AccessLevel.WRITE, "merge"),
+                Route.of(ReviewEndpoints.UNDO_REVIEW, this::undo),
+                Route.of(ReviewEndpoints.CLOSE_REVIEW, this::close));
     }
 
-    private ReviewUseCases reviews() {
-        return restContext.useCases().reviews();
-    }
-
-    private static String review(Call call) {
-        return call.parameter("review");
-    }
-
-    private Reply list(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters("state", "limit", "after"));
+    private Review.Reviews list(Call call, ListReviewsRequest request) {
         var page =
-                reviews()
-                        .list(
-                                principal,
-                                RestContext.graph(call),
-                                call.given("state").map(ReviewRoutes::state),
-                                call.query("after"),
-                                RestContext.limit(call));
-        return Reply.ok(
-                new Review.Reviews(
-                        page.graph(),
-                        page.reviews().stream().map(ReviewViews::review).toList(),
-                        page.next()));
+                reviews.list(
+                        call.principal(),
+                        request.graph(),
+                        request.state().map(ReviewRoutes::state),
+                        request.page().after(),
+                        request.page().limit());
+        return new Review.Reviews(
+                page.graph(),
+                page.reviews().stream().map(ReviewViews::review).toList(),
+                page.next());
     }
 
     private static State state(String word) {
@@ -86,86 +90,73 @@ final class ReviewRoutes {
                                         .formatted(word)));
     }
 
-    private Reply open(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "ask for a merge");
-        OpenReview body = call.body(OpenReview.class);
-        var request =
+    private Review open(Call call, OpenReviewRequest request) {
+        OpenReview body = request.body();
+        var wanted =
                 new ReviewUseCases.OpenRequest(
                         body.from(),
-                        RestContext.branch(body.into()),
+                        Parameters.branch(body.into()),
                         body.title(),
                         body.message().orElse(""));
-        var review = reviews().open(principal, RestContext.graph(call), request, call.key());
-        return Reply.json(201, ReviewViews.review(review));
+        var review = reviews.open(call.principal(), request.graph(), wanted, call.key());
+        return ReviewViews.review(review);
     }
 
-    private Reply get(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(
-                ReviewViews.review(
-                        reviews().get(principal, RestContext.graph(call), review(call))));
+    private Review get(Call call, OfReview request) {
+        return ReviewViews.review(reviews.get(call.principal(), request.graph(), request.review()));
     }
 
     /** The changes as the difference between the target branch and the result of the merge. */
-    private Reply changes(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters("type", "op", "limit", "after"));
+    private History.Diff changes(Call call, ListReviewChangesRequest request) {
         var page =
-                reviews()
-                        .changes(
-                                principal,
-                                RestContext.graph(call),
-                                review(call),
-                                RowRoutes.selection(call));
+                reviews.changes(
+                        call.principal(),
+                        request.graph(),
+                        request.review(),
+                        RowRoutes.selection(request.selection()));
         MergePreview preview = page.preview();
-        return Reply.ok(
-                new History.Diff(
-                        page.graph(),
-                        preview.into().toString(),
-                        preview.from().toString(),
-                        GraphViews.counts(preview.counts()),
-                        true,
-                        restContext.changes(
-                                principal, call, preview.changes(), preview.from(), preview.into()),
-                        preview.next().isPresent(),
-                        preview.next()));
+        return new History.Diff(
+                page.graph(),
+                preview.into().toString(),
+                preview.from().toString(),
+                GraphViews.counts(preview.counts()),
+                true,
+                RowRoutes.changes(
+                        rows,
+                        call.principal(),
+                        request.graph(),
+                        preview.changes(),
+                        preview.from(),
+                        preview.into()),
+                preview.next().isPresent(),
+                preview.next());
     }
 
-    private Reply conflicts(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        return Reply.ok(
-                ReviewViews.conflicts(
-                        reviews()
-                                .conflicts(
-                                        principal,
-                                        RestContext.graph(call),
-                                        review(call),
-                                        call.query("after"),
-                                        limit),
-                        limit));
+    private Review.Conflicts conflicts(Call call, ListReviewConflictsRequest request) {
+        int limit = request.page().limit();
+        return ReviewViews.conflicts(
+                reviews.conflicts(
+                        call.principal(),
+                        request.graph(),
+                        request.review(),
+                        request.page().after(),
+                        limit),
+                limit);
     }
 
-    private Reply decide(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "decide about conflicts");
+    private Review decide(Call call, DecideReviewRequest request) {
         List<DecisionRequest> decisions =
-                call.body(DecideReview.class).resolutions().stream()
+                request.body().resolutions().stream()
                         .map(each ->
                                 new DecisionRequest(each.conflict(), each.digest(), choice(each)))
                         .toList();
-        return Reply.ok(
-                ReviewViews.review(
-                        reviews()
-                                .decide(
-                                        principal,
-                                        RestContext.graph(call),
-                                        review(call),
-                                        decisions,
-                                        call.key())));
+        return ReviewViews.review(
+                reviews.decide(
+                        call.principal(),
+                        request.graph(),
+                        request.review(),
+                        decisions,
+                        call.key()));
     }
 
     private static Optional<Resolution.Choice> choice(DecideConflict decision) {
@@ -174,71 +165,52 @@ final class ReviewRoutes {
                 : Optional.of(MergeRoutes.choice(decision.take(), decision.value()));
     }
 
-    private Reply giveBack(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(
-                ReviewViews.review(
-                        reviews()
-                                .giveBack(
-                                        principal,
-                                        RestContext.graph(call),
-                                        review(call),
-                                        call.body(ReturnReview.class).message(),
-                                        call.key())));
+    private Review giveBack(Call call, ReturnReviewRequest request) {
+        return ReviewViews.review(
+                reviews.giveBack(
+                        call.principal(),
+                        request.graph(),
+                        request.review(),
+                        request.body().message(),
+                        call.key()));
     }
 
-    private Reply merge(Call call) {
-        Principal principal =
-                restContext.caller(call.allowQueryParameters(), AccessLevel.WRITE, "merge");
-        MergeReview body = call.body(MergeReview.class);
-        var request =
+    private Reply merge(Call call, MergeReviewRequest request) {
+        MergeReview body = request.body();
+        var wanted =
                 new MergeUseCases.ReviewMerge(
                         MergeRoutes.heads(body.ifFrom(), body.ifInto()),
                         body.ifDecisions(),
                         body.message(),
                         body.reason(),
                         call.key());
-        String graph = RestContext.graph(call);
-        String into = reviews().get(principal, graph, review(call)).review().into();
-        return MergeRoutes.written(
+        String graph = request.graph();
+        String into = reviews.get(call.principal(), graph, request.review()).review().into();
+        return Progress.written(
                 call,
                 progress ->
                         MergeRoutes.written(
-                                restContext
-                                        .useCases()
-                                        .merges()
-                                        .merge(principal, graph, review(call), request, progress),
+                                merges.merge(
+                                        call.principal(),
+                                        graph,
+                                        request.review(),
+                                        wanted,
+                                        progress),
                                 into));
     }
 
-    private Reply undo(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        call.requireNoFields();
-        return Reply.json(
-                201,
-                ReviewViews.review(
-                        restContext
-                                .useCases()
-                                .merges()
-                                .undo(
-                                        principal,
-                                        RestContext.graph(call),
-                                        review(call),
-                                        call.key())));
+    private Review undo(Call call, OfReview request) {
+        return ReviewViews.review(
+                merges.undo(call.principal(), request.graph(), request.review(), call.key()));
     }
 
-    private Reply close(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(
-                ReviewViews.review(
-                        reviews()
-                                .close(
-                                        principal,
-                                        RestContext.graph(call),
-                                        review(call),
-                                        call.hasBody()
-                                                ? call.body(CloseReview.class).reason().orElse("")
-                                                : "",
-                                        call.key())));
+    private Review close(Call call, CloseReviewRequest request) {
+        return ReviewViews.review(
+                reviews.close(
+                        call.principal(),
+                        request.graph(),
+                        request.review(),
+                        request.body().flatMap(CloseReview::reason).orElse(""),
+                        call.key()));
     }
 }

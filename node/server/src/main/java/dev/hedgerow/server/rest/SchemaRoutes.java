@@ -4,60 +4,67 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.Schema.ChangeGraphs;
 import dev.hedgerow.api.Schema.ChangeSchema;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
+import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.Principal;
+import dev.hedgerow.service.GraphUseCases;
+import dev.hedgerow.service.OperationUseCases;
 import dev.hedgerow.service.SchemaUseCases;
 import java.util.List;
 import java.util.Optional;
 
 /** REST routes for schemas, {@code /v1/graphs/{graph}/schema} and {@code /v1/schema}. */
-final class SchemaRoutes {
+public final class SchemaRoutes {
     /** The number of graphs that one request plans. */
     private static final int GRAPHS_PAGE = 500;
 
-    private final RestContext restContext;
+    private final SchemaUseCases schemas;
+    private final OperationUseCases operations;
+    private final GraphUseCases graphs;
 
-    SchemaRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public SchemaRoutes(
+            SchemaUseCases schemas, OperationUseCases operations, GraphUseCases graphs) {
+        this.schemas = schemas;
+        this.operations = operations;
+        this.graphs = graphs;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs/{graph}/schema", this::show),
-                Route.post("/v1/graphs/{graph}/schema/plan", this::plan),
-                Route.post("/v1/graphs/{graph}/schema/apply", this::apply),
-                Route.post("/v1/schema/plan", this::planGraphs),
-                Route.post("/v1/schema/apply", this::applyToGraphs));
+                Route.replying(SchemaEndpoints.SHOW_SCHEMA, this::show),
+                Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan),
+                Route.replying(SchemaEndpoints.APPLY_SCHEMA, this::apply)
+                        .needs(AccessLevel.WRITE, "change the schema"),
+                Route.of(SchemaEndpoints.PLAN_SCHEMAS, this::planGraphs),
+                Route.of(SchemaEndpoints.APPLY_SCHEMAS, this::applyToGraphs)
+                        .needs(AccessLevel.WRITE, "change the schema"));
     }
 
-    private Reply show(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("at", "counts"));
+    private Reply show(Call call, ShowSchemaRequest request) {
         var at =
-                restContext
-                        .useCases()
-                        .schemas()
-                        .show(
-                                principal,
-                                RestContext.graph(call),
-                                RestContext.at(call),
-                                RestContext.flag(call, "counts"));
+                schemas.show(
+                        call.principal(),
+                        request.graph(),
+                        Parameters.view(request.at()),
+                        request.counts());
         return call.accepts("text/plain")
                 ? Reply.text("text/plain; charset=utf-8", at.schema().toString())
                 : Reply.ok(GraphViews.schema(at));
     }
 
-    private static SchemaUseCases.SchemaRequest wanted(Call call) {
-        ChangeSchema body = call.body(ChangeSchema.class);
+    private static SchemaUseCases.SchemaRequest wanted(Call call, ChangeSchema body) {
         return new SchemaUseCases.SchemaRequest(
-                RestContext.branch(body.on()),
+                Parameters.branch(body.on()),
                 body.schema(),
                 body.file().filter(name -> !name.isEmpty()).orElse("schema"),
                 body.ifVersion(),
@@ -65,30 +72,19 @@ final class SchemaRoutes {
                 call.key());
     }
 
-    private Reply plan(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        var requested = wanted(call);
-        var plannedMigration =
-                restContext
-                        .useCases()
-                        .schemas()
-                        .plan(principal, RestContext.graph(call), requested);
-        return Reply.ok(plan(plannedMigration, requested.allowDataLoss(), Optional.empty()));
+    private Schema.Plan plan(Call call, SchemaRequest request) {
+        var requested = wanted(call, request.body());
+        var plannedMigration = schemas.plan(call.principal(), request.graph(), requested);
+        return plan(plannedMigration, requested.allowDataLoss(), Optional.empty());
     }
 
-    private Reply apply(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "change the schema");
+    private Reply apply(Call call, SchemaRequest request) {
         var startedMigration =
-                restContext
-                        .useCases()
-                        .schemas()
-                        .apply(principal, RestContext.graph(call), wanted(call));
+                schemas.apply(call.principal(), request.graph(), wanted(call, request.body()));
         Optional<Operation> operation =
                 startedMigration
                         .operation()
-                        .map(id -> restContext.useCases().operations().show(principal, id))
+                        .map(id -> operations.show(call.principal(), id))
                         .map(OperationViews::seen);
         return Reply.json(
                 operation.isPresent() ? 202 : 200,
@@ -96,21 +92,11 @@ final class SchemaRoutes {
     }
 
     /** Plans a page of graphs, so that a request is short whatever their number. */
-    private Reply planGraphs(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        ChangeGraphs body = call.body(ChangeGraphs.class);
-        var entries =
-                restContext
-                        .useCases()
-                        .graphs()
-                        .list(principal, body.graphs(), body.after(), GRAPHS_PAGE);
+    private Schema.GraphPlans planGraphs(Call call, ChangeGraphs body) {
+        var entries = graphs.list(call.principal(), body.graphs(), body.after(), GRAPHS_PAGE);
         var groups = new Schema.GraphPlans.Groups();
         for (var entry : entries) {
-            var planned =
-                    restContext
-                            .useCases()
-                            .schemas()
-                            .plan(principal, entry, body.schema(), body.source());
+            var planned = schemas.plan(call.principal(), entry, body.schema(), body.source());
             groups.add(
                     new Schema.GraphPlan(
                             planned.steps(),
@@ -122,24 +108,14 @@ final class SchemaRoutes {
                 entries.size() == GRAPHS_PAGE
                         ? Optional.of(entries.getLast().name())
                         : Optional.empty();
-        return Reply.ok(new Schema.GraphPlans(groups.plans(), next));
+        return new Schema.GraphPlans(groups.plans(), next);
     }
 
-    private Reply applyToGraphs(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.WRITE, "change the schema");
-        ChangeGraphs body = call.body(ChangeGraphs.class);
+    private Operation applyToGraphs(Call call, ChangeGraphs body) {
         OperationId operation =
-                restContext
-                        .useCases()
-                        .schemas()
-                        .applyToGraphs(
-                                principal, body.graphs(), body.schema(), body.source(), call.key());
-        return Reply.json(
-                202,
-                OperationViews.seen(
-                        restContext.useCases().operations().show(principal, operation)));
+                schemas.applyToGraphs(
+                        call.principal(), body.graphs(), body.schema(), body.source(), call.key());
+        return OperationViews.seen(operations.show(call.principal(), operation));
     }
 
     private static Schema.Plan plan(

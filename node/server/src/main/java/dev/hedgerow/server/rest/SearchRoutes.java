@@ -2,16 +2,20 @@ package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.FindResult.FindRequest;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.FindInGraph;
+import dev.hedgerow.api.RowEndpoints.SearchInGraph;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.CellViews;
 import dev.hedgerow.server.rest.view.QueryViews;
 import dev.hedgerow.server.rest.view.RowViews;
-import dev.hedgerow.service.Principal;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Route;
+import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.RowSearch;
+import dev.hedgerow.service.RowUseCases;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds rows without Cypher: by property values in the store, and ranked by words and meaning. */
-final class SearchRoutes {
+public final class SearchRoutes {
     private static final int LIMIT_MAX = 1_000;
     private static final int LIMIT = 100;
     private static final int HITS = 10;
@@ -31,29 +35,27 @@ final class SearchRoutes {
     private static final long TIMEOUT_MS = 10_000;
     private static final long TIMEOUT_MAX_MS = 300_000;
 
-    private final RestContext restContext;
+    private final CypherUseCases cypher;
+    private final RowUseCases rows;
 
-    SearchRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public SearchRoutes(CypherUseCases cypher, RowUseCases rows) {
+        this.cypher = cypher;
+        this.rows = rows;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.post("/v1/graphs/{graph}/find", this::find),
-                Route.post("/v1/graphs/{graph}/search", this::search));
+                Route.of(RowEndpoints.FIND, this::find),
+                Route.of(RowEndpoints.SEARCH, this::search));
     }
 
-    private Reply search(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("numbers", "values"));
-        CellViews.Form form = CypherRoutes.form(call);
-        FindResult.SearchRequest body = call.body(FindResult.SearchRequest.class);
-        ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
+    private FindResult.SearchResult search(Call call, SearchInGraph request) {
+        CellViews.Form form = QueryReplies.form(request.form());
+        FindResult.SearchRequest body = request.body();
+        ViewAddress at = Parameters.view(body.at());
         RowSearch.RankedHits ranking =
-                restContext
-                        .useCases()
-                        .cypher()
-                        .search(principal, RestContext.graph(call), at, checked(body));
-        return Reply.ok(QueryViews.ranking(ranking, at.toString(), form));
+                cypher.search(call.principal(), request.graph(), at, checked(body));
+        return QueryViews.ranking(ranking, at.toString(), form);
     }
 
     private static RowSearch.RankRequest checked(FindResult.SearchRequest body) {
@@ -98,12 +100,11 @@ final class SearchRoutes {
         throw Call.invalid("'%s' is %d to %d, not %s".formatted(name, min, max, value));
     }
 
-    private Reply find(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("numbers"));
-        boolean safe = RestContext.safeNumbers(call);
-        FindRequest body = call.body(FindRequest.class);
+    private FindResult.Page find(Call call, FindInGraph request) {
+        boolean safe = Parameters.safeNumbers(request.numbers());
+        FindRequest body = request.body();
         int limit = within("limit", body.limit().orElse(LIMIT), 1, LIMIT_MAX);
-        ViewAddress at = body.at().map(ViewAddress::parse).orElse(ViewAddress.MAIN);
+        ViewAddress at = Parameters.view(body.at());
         var requested =
                 new RowSearch.FindRequest(
                         body.type(),
@@ -111,20 +112,16 @@ final class SearchRoutes {
                         at,
                         body.after().map(SearchRoutes::position),
                         limit);
-        RowSearch.Found found =
-                restContext.useCases().rows().find(principal, RestContext.graph(call), requested);
-        return Reply.ok(
-                new FindResult.Page(
-                        found.graph(),
-                        at.toString(),
-                        found.commit().toString(),
-                        Stream.concat(
-                                        found.nodes().stream()
-                                                .map(node -> RowViews.node(node, safe)),
-                                        found.edges().stream()
-                                                .map(edge -> RowViews.edge(edge, safe)))
-                                .toList(),
-                        found.next().map(SearchRoutes::position)));
+        RowSearch.Found found = rows.find(call.principal(), request.graph(), requested);
+        return new FindResult.Page(
+                found.graph(),
+                at.toString(),
+                found.commit().toString(),
+                Stream.concat(
+                                found.nodes().stream().map(node -> RowViews.node(node, safe)),
+                                found.edges().stream().map(edge -> RowViews.edge(edge, safe)))
+                        .toList(),
+                found.next().map(SearchRoutes::position));
     }
 
     private static Map<String, @Nullable Object> position(EntityKey last) {

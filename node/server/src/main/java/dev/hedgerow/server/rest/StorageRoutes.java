@@ -1,14 +1,22 @@
 package dev.hedgerow.server.rest;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.StorageEndpoints;
+import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
+import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
+import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.rest.view.GraphViews;
 import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.GraphUseCases;
+import dev.hedgerow.service.OperationUseCases;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.StorageUseCases;
 import java.time.Duration;
@@ -18,101 +26,79 @@ import java.util.Optional;
 /**
  * REST routes for what the store keeps of a graph: retention, compaction, erasure, deleted graphs.
  */
-final class StorageRoutes {
+public final class StorageRoutes {
     private static final int DAYS_MAX = 36_500;
 
-    private final RestContext restContext;
+    private final OperationUseCases operations;
+    private final StorageUseCases storage;
+    private final GraphUseCases graphs;
 
-    StorageRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public StorageRoutes(
+            OperationUseCases operations, StorageUseCases storage, GraphUseCases graphs) {
+        this.operations = operations;
+        this.storage = storage;
+        this.graphs = graphs;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/graphs/{graph}/storage", this::show),
-                Route.put("/v1/graphs/{graph}/retention", this::retain),
-                Route.post("/v1/graphs/{graph}/compact", this::compact),
-                Route.post("/v1/graphs/{graph}/erase", this::erase),
-                Route.post("/v1/graphs/{graph}/undelete", this::undelete),
-                Route.get("/v1/deleted-graphs", this::deleted));
+                Route.of(StorageEndpoints.SHOW_GRAPH_STORAGE, this::show),
+                Route.of(StorageEndpoints.RETAIN_GRAPH, this::retain)
+                        .needs(AccessLevel.ADMINISTER, "change a retention"),
+                Route.of(StorageEndpoints.COMPACT_GRAPH, this::compact)
+                        .needs(AccessLevel.ADMINISTER, "compact a graph"),
+                Route.of(StorageEndpoints.ERASE_NODE, this::erase)
+                        .needs(AccessLevel.ADMINISTER, "erase a node"),
+                Route.of(StorageEndpoints.UNDELETE_GRAPH, this::undelete)
+                        .needs(AccessLevel.ADMINISTER, "undelete a graph"),
+                Route.of(StorageEndpoints.LIST_DELETED_GRAPHS, this::deleted));
     }
 
-    private StorageUseCases storage() {
-        return restContext.useCases().storage();
+    private Operation started(Principal principal, OperationId operation) {
+        return OperationViews.seen(operations.show(principal, operation));
     }
 
-    private Principal administrator(Call call, String what) {
-        return restContext.caller(call.allowQueryParameters(), AccessLevel.ADMINISTER, what);
+    private Graph.Storage show(Call call, OfGraph request) {
+        return GraphViews.storage(storage.show(call.principal(), request.graph()));
     }
 
-    private Reply started(Principal principal, OperationId operation) {
-        return Reply.json(
-                202,
-                OperationViews.seen(
-                        restContext.useCases().operations().show(principal, operation)));
-    }
-
-    private Reply show(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        return Reply.ok(GraphViews.storage(storage().show(principal, RestContext.graph(call))));
-    }
-
-    private Reply retain(Call call) {
-        Principal principal = administrator(call, "change a retention");
-        Optional<Integer> days = call.body(Graph.RetainGraph.class).days();
+    private Graph.Storage retain(Call call, RetainGraphRequest request) {
+        Optional<Integer> days = request.body().days();
         if (days.filter(each -> each < 1 || each > DAYS_MAX).isPresent()) {
             throw Call.invalid(
-                    "A retention is 1 to %d days, or unlimited (in a request: without 'days')"
+                    "A retention is 1 to %d days, or unlimited (in a wanted: without 'days')"
                             .formatted(DAYS_MAX));
         }
-        return Reply.ok(
-                GraphViews.storage(
-                        storage()
-                                .retain(
-                                        principal,
-                                        RestContext.graph(call),
-                                        days.map(Duration::ofDays),
-                                        call.key())));
+        return GraphViews.storage(
+                storage.retain(
+                        call.principal(), request.graph(), days.map(Duration::ofDays), call.key()));
     }
 
-    private Reply compact(Call call) {
-        Principal principal = administrator(call, "compact a graph");
-        call.requireNoFields();
+    private Operation compact(Call call, OfGraph request) {
         return started(
-                principal, storage().compact(principal, RestContext.graph(call), call.key()));
+                call.principal(), storage.compact(call.principal(), request.graph(), call.key()));
     }
 
-    private Reply erase(Call call) {
-        Principal principal = administrator(call, "erase a node");
-        Graph.EraseNode body = call.body(Graph.EraseNode.class);
+    private Operation erase(Call call, EraseNodeRequest request) {
+        Graph.EraseNode body = request.body();
         var node = new EntityKey.NodeKey(body.type(), List.copyOf(body.key()));
         return started(
-                principal, storage().erase(principal, RestContext.graph(call), node, call.key()));
+                call.principal(),
+                storage.erase(call.principal(), request.graph(), node, call.key()));
     }
 
-    private Reply undelete(Call call) {
-        Principal principal = administrator(call, "undelete a graph");
-        Optional<String> name = call.body(Graph.UndeleteGraph.class).name();
-        return Reply.ok(
-                GraphViews.graph(
-                        restContext
-                                .useCases()
-                                .graphs()
-                                .undelete(principal, RestContext.graph(call), name, call.key())));
+    private Graph undelete(Call call, UndeleteGraphRequest request) {
+        Optional<String> name = request.body().name();
+        return GraphViews.graph(
+                graphs.undelete(call.principal(), request.graph(), name, call.key()));
     }
 
-    private Reply deleted(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        List<Graph.Deleted> page =
-                storage().deleted(principal, call.query("after"), limit).stream()
+    private Graph.DeletedGraphPage deleted(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<Graph.Deleted> found =
+                storage.deleted(call.principal(), page.after(), limit).stream()
                         .map(GraphViews::deleted)
                         .toList();
-        return Reply.ok(
-                new Graph.DeletedGraphPage(
-                        page,
-                        page.size() == limit
-                                ? Optional.of(page.getLast().id())
-                                : Optional.empty()));
+        return new Graph.DeletedGraphPage(found, page.next(found, last -> last.id()));
     }
 }

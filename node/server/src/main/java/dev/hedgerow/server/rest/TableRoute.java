@@ -1,9 +1,11 @@
 package dev.hedgerow.server.rest;
 
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
-import dev.hedgerow.service.Principal;
+import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.api.TableEndpoints.OfAction;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.Route;
+import dev.hedgerow.service.TableUseCases;
 import java.util.List;
 import java.util.Map;
 
@@ -11,25 +13,20 @@ import java.util.Map;
  * REST route for operations of the DynamoDB API, {@code POST /v1/tables/{action}}, for holders of
  * an access token.
  */
-final class TableRoute {
-    private final RestContext restContext;
+public final class TableRoute {
+    private final TableUseCases tables;
 
-    TableRoute(RestContext restContext) {
-        this.restContext = restContext;
+    public TableRoute(TableUseCases tables) {
+        this.tables = tables;
     }
 
-    List<Route> routes() {
-        return List.of(Route.post("/v1/tables/{action}", this::run));
+    public List<Route> routes() {
+        return List.of(Route.replying(TableEndpoints.USE_TABLES, this::run));
     }
 
-    private Reply run(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        restContext.useCases().tables().checkRight(principal, call.parameter("action"));
-        byte[] answer =
-                restContext
-                        .useCases()
-                        .tables()
-                        .run(principal, call.parameter("action"), call.bytes(), call.key());
+    private Reply run(Call call, OfAction request) {
+        tables.checkRight(call.principal(), request.action());
+        byte[] answer = tables.run(call.principal(), request.action(), call.bytes(), call.key());
         return new Reply.Bytes(200, answer, "application/json", Map.of());
     }
 }

@@ -1,11 +1,14 @@
 package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.AccessEndpoints.OfTenant;
+import dev.hedgerow.api.AccessEndpoints.OfToken;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.CreateToken;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.AccessTokens.AccessToken;
 import dev.hedgerow.service.Principal;
@@ -15,33 +18,28 @@ import java.util.List;
 import java.util.Optional;
 
 /** REST routes for access tokens, {@code /v1/tokens}. */
-final class TokenRoutes {
-    private final RestContext restContext;
+public final class TokenRoutes {
+    private final TokenUseCases tokens;
 
-    TokenRoutes(RestContext restContext) {
-        this.restContext = restContext;
+    public TokenRoutes(TokenUseCases tokens) {
+        this.tokens = tokens;
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
-                Route.get("/v1/tenants", this::tenants),
-                Route.post("/v1/tenants", this::createTenant),
-                Route.post("/v1/tenants/{tenant}/tokens", this::admitToTenant),
-                Route.get("/v1/tokens", this::list),
-                Route.post("/v1/tokens", this::create),
-                Route.get("/v1/tokens/self", this::self),
-                Route.delete("/v1/tokens/{token}", this::revoke));
+                Route.of(AccessEndpoints.LIST_TENANTS, this::tenants),
+                Route.of(AccessEndpoints.CREATE_TENANT, this::createTenant)
+                        .needs(AccessLevel.ADMINISTER, "create tenants"),
+                Route.of(AccessEndpoints.CREATE_TENANT_TOKEN, this::admitToTenant),
+                Route.of(AccessEndpoints.LIST_TOKENS, this::list),
+                Route.of(AccessEndpoints.CREATE_TOKEN, this::create)
+                        .needs(AccessLevel.ADMINISTER, "create tokens"),
+                Route.of(AccessEndpoints.SHOW_OWN_TOKEN, (call, _) -> self(call))
+                        .admittingLimitedTokens(),
+                Route.of(AccessEndpoints.REVOKE_TOKEN, this::revoke));
     }
 
-    private TokenUseCases tokens() {
-        return restContext.useCases().tokens();
-    }
-
-    private Reply create(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "create tokens");
-        CreateToken body = call.body(CreateToken.class);
+    private Token create(Call call, CreateToken body) {
         var requested =
                 new TokenUseCases.TokenRequest(
                         body.name(),
@@ -50,7 +48,7 @@ final class TokenRoutes {
                         body.branches(),
                         body.queries(),
                         body.validSeconds().map(Duration::ofSeconds));
-        return Reply.json(201, token(tokens().create(principal, requested, call.key())));
+        return token(tokens.create(call.principal(), requested, call.key()));
     }
 
     private static AccessLevel right(String word) {
@@ -65,79 +63,52 @@ final class TokenRoutes {
         };
     }
 
-    private Reply list(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        List<TokenUseCases.TokenDetails> tokens =
-                tokens().list(principal, call.query("after"), limit);
-        Optional<String> next =
-                tokens.size() == limit
-                        ? Optional.of(tokens.getLast().token().id())
-                        : Optional.empty();
-        return Reply.ok(new Token.Page(tokens.stream().map(TokenRoutes::token).toList(), next));
+    private Token.Page list(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<TokenUseCases.TokenDetails> found = tokens.list(call.principal(), page.after(), limit);
+        Optional<String> next = page.next(found, last -> last.token().id());
+        return new Token.Page(found.stream().map(TokenRoutes::token).toList(), next);
     }
 
     /** The permissions of the caller. */
-    private Reply self(Call call) {
-        Principal principal = restContext.anyCaller(call.allowQueryParameters());
-        return Reply.ok(
-                new Token.Self(
-                        principal.actor(),
-                        principal.tenant(),
-                        ResponseFormats.word(principal.right()),
-                        principal.scope().graphs().map(_ -> tokens().names(principal.scope())),
-                        principal.scope().branches(),
-                        principal.scope().queries().map(List::copyOf)));
+    private Token.Self self(Call call) {
+        Principal principal = call.principal();
+        return new Token.Self(
+                principal.actor(),
+                principal.tenant(),
+                ResponseFormats.word(principal.right()),
+                principal.scope().graphs().map(_ -> tokens.names(principal.scope())),
+                principal.scope().branches(),
+                principal.scope().queries().map(List::copyOf));
     }
 
-    private Reply tenants(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters("limit", "after"));
-        int limit = RestContext.limit(call);
-        List<Token.Tenant> page =
-                tokens().tenants(principal, call.query("after").orElse(""), limit).stream()
+    private Token.TenantPage tenants(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<Token.Tenant> found =
+                tokens.tenants(call.principal(), page.after().orElse(""), limit).stream()
                         .map(TokenRoutes::tenant)
                         .toList();
-        return Reply.ok(
-                new Token.TenantPage(
-                        page,
-                        page.size() == limit
-                                ? Optional.of(page.getLast().name())
-                                : Optional.empty()));
+        return new Token.TenantPage(found, page.next(found, last -> last.name()));
     }
 
-    private Reply createTenant(Call call) {
-        Principal principal =
-                restContext.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "create tenants");
-        return Reply.json(
-                201,
-                tenant(
-                        tokens().createTenant(
-                                        principal,
-                                        call.body(Token.CreateTenant.class).name(),
-                                        call.key())));
+    private Token.Tenant createTenant(Call call, Token.CreateTenant body) {
+        return tenant(tokens.createTenant(call.principal(), body.name(), call.key()));
     }
 
-    private Reply admitToTenant(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        call.requireNoFields();
-        return Reply.json(
-                201,
-                tenant(tokens().admitToTenant(principal, call.parameter("tenant"), call.key())));
+    private Token.Tenant admitToTenant(Call call, OfTenant request) {
+        return tenant(tokens.admitToTenant(call.principal(), request.tenant(), call.key()));
     }
 
     private static Token.Tenant tenant(TokenUseCases.Tenant tenant) {
         return new Token.Tenant(tenant.name(), tenant.graphs(), tenant.secret());
     }
 
-    private Reply revoke(Call call) {
-        Principal principal = restContext.caller(call.allowQueryParameters());
-        var revokedToken = tokens().revoke(principal, call.parameter("token"), call.key());
-        return Reply.ok(
-                new Token.Revoked(
-                        revokedToken.id(),
-                        revokedToken.actor(),
-                        Optional.of(revokedToken.unconfirmed()).filter(nodes -> !nodes.isEmpty())));
+    private Token.Revoked revoke(Call call, OfToken request) {
+        var revokedToken = tokens.revoke(call.principal(), request.token(), call.key());
+        return new Token.Revoked(
+                revokedToken.id(),
+                revokedToken.actor(),
+                Optional.of(revokedToken.unconfirmed()).filter(nodes -> !nodes.isEmpty()));
     }
 
     private static Token token(TokenUseCases.TokenDetails tokenDetails) {

@@ -1,15 +1,17 @@
 package dev.hedgerow.server.session;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.SignIn;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.server.route.ResponseFormats;
 import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.service.Principal;
 import java.time.Duration;
@@ -59,9 +61,10 @@ public final class BrowserSessions {
         cookie = "hedgerow-" + id;
     }
 
-    public List<Route> routes() {
+    public List<HttpRoute> routes() {
         return List.of(
-                Route.post("/v1/session", this::begin), Route.delete("/v1/session", this::end));
+                HttpRoute.of(AccessEndpoints.BEGIN_SESSION, this::begin),
+                HttpRoute.of(AccessEndpoints.END_SESSION, this::end));
     }
 
     /** Creates a code that begins one session for the holder of a token. */
@@ -79,7 +82,7 @@ public final class BrowserSessions {
      *
      * @throws HedgerowException FORBIDDEN for a write that another page has caused
      */
-    public Optional<String> secret(Call call) {
+    public Optional<String> secret(HttpCall call) {
         Optional<String> secret = cookie(call);
         if (secret.isPresent()
                 && !READS.contains(call.method())
@@ -91,7 +94,7 @@ public final class BrowserSessions {
         return secret;
     }
 
-    private Optional<String> cookie(Call call) {
+    private Optional<String> cookie(HttpCall call) {
         String start = cookie + "=";
         return call.header("cookie").stream()
                 .flatMap(text -> Arrays.stream(text.split(";", -1)))
@@ -101,7 +104,7 @@ public final class BrowserSessions {
                 .findFirst();
     }
 
-    private Reply begin(Call call) {
+    private Reply begin(HttpCall call) {
         call.allowQueryParameters().chargeTo(calls, "");
         if (call.header(ORIGIN).filter(site -> !site.equals(SAME)).isPresent()) {
             throw HedgerowException.of(
@@ -126,14 +129,14 @@ public final class BrowserSessions {
                 .with("Set-Cookie", cookie(call, session.secret(), valid));
     }
 
-    private Reply end(Call call) {
+    private Reply end(HttpCall call) {
         secret(call.allowQueryParameters()).ifPresent(tokens.get()::endSession);
         return Reply.ok(new Token.Session(ResponseFormats.time(environment.clock().instant())))
                 .with("Set-Cookie", cookie(call, "", Duration.ZERO));
     }
 
     /** The page that signs in names its scheme, also behind a proxy with TLS. */
-    private String cookie(Call call, String secret, Duration valid) {
+    private String cookie(HttpCall call, String secret, Duration valid) {
         boolean secure =
                 call.header("origin").filter(origin -> origin.startsWith("https:")).isPresent();
         return "%s=%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Strict%s"

@@ -4,10 +4,9 @@ import dev.hedgerow.console.ConsoleFiles;
 import dev.hedgerow.console.ConsoleFiles.ConsoleFile;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.route.Reply;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -19,21 +18,6 @@ import java.util.random.RandomGenerator;
  * the styles that the editor creates.
  */
 final class ConsolePages {
-    /** The addresses of all views. */
-    static final List<String> PATHS =
-            List.of(
-                    "/",
-                    "/operations",
-                    "/operations/{name}",
-                    "/fleet",
-                    "/queries",
-                    "/tables",
-                    "/tables/{name}",
-                    "/access",
-                    "/g/{name}",
-                    "/g/{name}/{view}",
-                    "/g/{name}/{view}/{type}",
-                    "/g/{name}/{view}/{type}/{key}");
 
     private static final String FOR_EVER = "public, max-age=31536000, immutable";
     private static final int NONCE_BYTES = 16;
@@ -45,7 +29,7 @@ final class ConsolePages {
         this.random = random;
     }
 
-    Reply page(Call call) {
+    Reply page(HttpCall call) {
         var bytes = new byte[NONCE_BYTES];
         random.nextBytes(bytes);
         String nonce = HexFormat.of().formatHex(bytes);
@@ -63,7 +47,7 @@ final class ConsolePages {
                 + " require-trusted-types-for 'script'";
     }
 
-    Reply file(Call call) {
+    Reply file(HttpCall call) {
         String name = call.parameter("file");
         ConsoleFile file =
                 files.file(call.parameter("version"), name)
@@ -83,7 +67,7 @@ final class ConsolePages {
         return compressed.isPresent() ? reply.with("Content-Encoding", "gzip") : reply;
     }
 
-    private static boolean accepts(Call call, String encoding) {
+    private static boolean accepts(HttpCall call, String encoding) {
         return call.header("accept-encoding").filter(text -> text.contains(encoding)).isPresent();
     }
 }

@@ -1,16 +1,20 @@
 package dev.hedgerow.server.status;
 
+import dev.hedgerow.api.ConsoleEndpoints;
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.Endpoints;
+import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.server.http.Call;
 import dev.hedgerow.server.http.Handler;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.route.Problems;
+import dev.hedgerow.server.route.Reply;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,31 +58,41 @@ public final class StatusRoutes {
         this.console = new ConsolePages(random);
     }
 
-    public List<Route> routes() {
-        var routes = new ArrayList<Route>();
-        ConsolePages.PATHS.forEach(path -> routes.add(open(path, console::page)));
-        routes.add(open("/assets/{version}/{file}", console::file));
-        routes.add(open("/openapi.yaml", StatusRoutes::openapi));
-        routes.add(Route.probe("/healthz", _ -> health("alive", liveness.checks())));
-        routes.add(Route.probe("/readyz", _ -> health("ready", readiness.checks())));
-        routes.add(open("/metrics", call -> Reply.text(METRICS, meters.scrape())));
-        routes.add(open("/v1/version", call -> Reply.ok(version.get())));
+    public List<HttpRoute> routes() {
+        var routes = new ArrayList<HttpRoute>();
+        for (Endpoint<?, ?> each : Endpoints.of(ConsoleEndpoints.class).values()) {
+            routes.add(
+                    open(
+                            each,
+                            each.equals(ConsoleEndpoints.CONSOLE_FILE)
+                                    ? console::file
+                                    : console::page));
+        }
+        routes.add(open(NodeEndpoints.OPENAPI, StatusRoutes::openapi));
+        routes.add(
+                HttpRoute.probe(
+                        NodeEndpoints.HEALTH.path(), _ -> health("alive", liveness.checks())));
+        routes.add(
+                HttpRoute.probe(
+                        NodeEndpoints.READINESS.path(), _ -> health("ready", readiness.checks())));
+        routes.add(open(NodeEndpoints.METRICS, _ -> Reply.text(METRICS, meters.scrape())));
+        routes.add(open(NodeEndpoints.VERSION, _ -> Reply.ok(version.get())));
         return routes;
     }
 
     /**
      * A route without a token. Its calls count for one quota, which all anonymous callers share.
      */
-    private Route open(String path, Handler handler) {
-        return Route.get(
-                path,
+    private HttpRoute open(Endpoint<?, ?> endpoint, Handler handler) {
+        return HttpRoute.of(
+                endpoint,
                 call -> {
                     call.chargeTo(anonymousCallers, "");
                     return handler.handle(call);
                 });
     }
 
-    private static Reply openapi(Call call) {
+    private static Reply openapi(HttpCall call) {
         return Reply.text("application/yaml", text("/dev/hedgerow/server/openapi/openapi.yaml"));
     }
 

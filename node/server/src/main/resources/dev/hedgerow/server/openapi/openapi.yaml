@@ -1,1974 +1,1895 @@
 openapi: 3.1.0
+# Generated from node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
 info:
   title: Hedgerow
   version: "1"
   summary: Typed, versioned property graphs with Cypher.
-  description: |
-    Each response to a write has the graph, the branch, the new commit and the numbers of changed rows. Each response to
-    a read has the commit that was read. A view of a graph is a branch (`main`), a commit (`co_…`) or an RFC 3339 time.
-
-    Every write accepts an `Idempotency-Key`. A repeated request with the same key gets the first response. A key belongs
-    to the token that sent it. An error is a problem (RFC 9457) with a `code` from a closed list.
-
-    Concurrent requests, and the memory for bodies and responses, are limited for each token, each tenant and the node.
-    After `overloaded` (503), try again after the seconds in `Retry-After`. HEAD works wherever GET does.
-
-    Lists are pages. `limit` is the maximum number of items, and `next` of a page is the `after` of the next request.
+  description: "The endpoints of the REST API. Each response to a write has the graph, the branch, the new commit and the numbers of changed rows. Each response to a read has the commit that was read. A view of a graph is a branch (`main`), a commit (`co_…`) or an RFC 3339 time.\n\nA write with an `Idempotency-Key` can be repeated, and gets the first response. A key belongs to the token that sent it. An error is a problem (RFC 9457) with a `code` from a closed list.\n\nConcurrent requests, and the memory for bodies and responses, are limited for each token, each tenant and the node. After `overloaded` (503), try again after the seconds in `Retry-After`. HEAD works wherever GET does.\n\nLists are pages. `limit` is the maximum number of items, and `next` of a page is the `after` of the next request."
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: http://127.0.0.1:7420
 security:
   - token: []
 tags:
-  - {name: graphs, description: "Graphs, their schema, branches and history"}
-  - {name: rows, description: "Writes and reads of nodes and edges"}
-  - {name: cypher, description: "Cypher queries, and the releases that decide which commit they read"}
-  - {name: sources, description: "Databases and directories that graphs are kept equal to"}
-  - {name: operations, description: "Background operations and their steps"}
-  - {name: fleet, description: "Cells, tiers, instances, volumes and placements"}
-  - {name: cluster, description: "The members of a cluster"}
-  - {name: tables, description: "Operations of the DynamoDB API"}
-  - {name: access, description: "Access tokens and access keys"}
-  - {name: node, description: "The node itself"}
+  - {name: Graph, description: "Graphs as a whole."}
+  - {name: Schema, description: "Schemas and their migrations."}
+  - {name: Branch, description: "Branches, tags and commits."}
+  - {name: Row, description: "Writes and reads of nodes and edges."}
+  - {name: Import, description: "Graphs that the node makes of files."}
+  - {name: Query, description: "Cypher queries."}
+  - {name: StoredQuery, description: "The queries that belong to a graph, and comparisons of their results."}
+  - {name: Merge, description: "Three-way merges: of a branch, and to undo or repeat a commit."}
+  - {name: Review, description: "Requests to merge a branch."}
+  - {name: Release, description: "Which commit the readers of a branch see."}
+  - {name: Operation, description: "Background operations and their events."}
+  - {name: Automation, description: "Dependent operations, schedules and webhooks."}
+  - {name: Source, description: "Databases and directories that graphs are kept equal to."}
+  - {name: Storage, description: "What the store keeps: retention, compaction, erasure, deleted graphs."}
+  - {name: Archive, description: "Exports, archived backups and hibernation."}
+  - {name: Fleet, description: "Cells, tiers, placements, instances and volumes."}
+  - {name: Cluster, description: "The members and the ranges of a cluster."}
+  - {name: Access, description: "Tenants, access tokens and the sessions of browsers."}
+  - {name: Table, description: "The DynamoDB API and its access keys."}
+  - {name: Node, description: "The node itself."}
+  - {name: Console, description: "The console. All of its views are one page, which reads the path itself."}
 
 paths:
   /v1/graphs:
     get:
-      tags: [graphs]
+      tags: [Graph]
       operationId: listGraphs
+      description: "Lists the graphs that the token sees."
       parameters:
         - {name: match, in: query, description: "A pattern of names, in which `*` stands for any characters", schema: {type: string, maxLength: 100}}
-        - name: sort
-          in: query
-          description: |
-            `attention` begins with graphs whose last operation failed, then with those whose readers are behind. `behind`
-            and `size` begin with the largest. These orders look at all graphs, and can be some seconds old.
-          schema: {enum: [name, attention, behind, size], default: name}
-        - {$ref: "#/components/parameters/limit"}
-        - {$ref: "#/components/parameters/after"}
+        - {name: sort, in: query, description: "`attention` begins with graphs whose last operation failed, then with those whose readers are behind. `behind` and `size` begin with the largest. These orders look at all graphs, and can be some seconds old.", schema: {type: string, enum: [name, attention, behind, size], default: name}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: "The graphs", content: {application/json: {schema: {$ref: "#/components/schemas/GraphPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
-      tags: [graphs]
+      tags: [Graph]
       operationId: createGraph
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateGraph"}}}}
+      description: "Creates a graph with its branch `main`."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateGraph"}}}}
       responses:
-        "201": {description: "The graph with its branch `main`", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [graphs]
+      tags: [Graph]
       operationId: showGraph
+      description: "Shows a graph with its size, freshness and last operation."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
-        "200": {description: The graph, content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
     delete:
-      tags: [graphs]
+      tags: [Graph]
       operationId: deleteGraph
-      description: Deletes a graph. It can be undeleted for seven days.
+      description: "Deletes a graph. It can be undeleted for seven days. The operation frees its memory, or erases it."
       parameters:
-        - name: purge
-          in: query
-          description: Ends the graph at once, also one that is deleted already, and erases it from all files
-          schema: {type: boolean, default: false}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: purge, in: query, description: "Ends the graph at once, also one that is deleted already, and erases it from all files", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "202": {description: "The graph is deleted. The operation frees its memory, or erases it.", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/undelete:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: undeleteGraph
-      description: |
-        Brings a deleted graph back, by its id, or by its name if no other deleted graph had it.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/UndeleteGraph"}}}}
-      responses:
-        "200": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/deleted-graphs:
-    get:
-      tags: [graphs]
-      operationId: listDeletedGraphs
-      description: Lists the graphs that can be undeleted. This needs the right to administer.
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: "The deleted graphs", content: {application/json: {schema: {$ref: "#/components/schemas/DeletedGraphPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/storage:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [graphs]
-      operationId: showGraphStorage
-      description: |
-        Measures the graph by reading all of its versions, unless that was done recently.
-      responses:
-        "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/retention:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    put:
-      tags: [graphs]
-      operationId: retainGraph
-      description: |
-        Sets how long old commits stay readable. A shorter retention makes them unreadable within minutes, permanently.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RetainGraph"}}}}
-      responses:
-        "200": {description: "Its retention and size", content: {application/json: {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/compact:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: compactGraph
-      description: |
-        Removes the versions that the retention does not keep, and rewrites the files of the graph.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/moves:
-    post:
-      tags: [graphs]
-      operationId: moveGraph
-      description: |
-        Moves a graph with its history and subgraphs to another cell. Requests continue. Only for the operator.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/moves/plan:
-    post:
-      tags: [graphs]
-      operationId: planMove
-      description: |
-        Checks a move. Changes nothing.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
-      responses:
-        "200": {description: "The plan", content: {application/json: {schema: {$ref: "#/components/schemas/MovePlan"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/hibernate:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: hibernateGraph
-      description: |
-        Keeps the rows of the graph in the archive location, until the next request for them.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/wake:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: wakeGraph
-      description: |
-        Wakes a hibernated graph. After 20 seconds it fails with `not_ready`, and the graph continues to wake.
-      responses:
-        "200": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/backup:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: backUpGraph
-      description: |
-        Backs the graph up to the archive location, incrementally.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/backups:
-    post:
-      tags: [graphs]
-      operationId: backUpCell
-      description: |
-        Backs the cell of this node up to the archive location now, incrementally.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    get:
-      tags: [graphs]
-      operationId: listBackups
-      description: |
-        The archived backups of the graphs that have had a name, or else those of this node's cell.
-      parameters: [{name: graph, in: query, description: "A name", schema: {type: string}}]
-      responses:
-        "200": {description: "The backups", content: {application/json: {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/restores:
-    post:
-      tags: [graphs]
-      operationId: restoreBackup
-      description: |
-        Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RestoreBackup"}}}}
-      responses:
-        "201": {description: "The graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/erase:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: eraseNode
-      description: |
-        Erases a node with its edges from every commit of every branch, and from the files of all members.
-        The operation cannot be cancelled. Its output is the report.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/EraseNode"}}}}
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/rename:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [graphs]
+      tags: [Graph]
       operationId: renameGraph
-      description: Renames a graph. Its id and history stay, and running reads continue.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RenameGraph"}}}}
+      description: "Renames a graph. Its id and history stay, and running reads continue."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RenameGraph"}}}}
       responses:
-        "200": {description: "The renamed graph", content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/fork:
+    post:
+      tags: [Graph]
+      operationId: forkGraph
+      description: "Creates an independent graph with the schema and the rows of a view, as its first commit. It appears complete or not at all."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Fork"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/dump:
+    get:
+      tags: [Graph]
+      operationId: dumpGraph
+      description: "Writes the graph with its schemas, branches, tags, reviews, releases and all retained history, while writers continue. This needs the right to administer. If the dump fails, the last line is {@code {\"problem\": {…}}}. The lines are a header, pages with checksums, and a trailer."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/x-ndjson": {schema: {type: object}}}}
+        default: {$ref: "#/components/responses/problem"}
+    put:
+      tags: [Graph]
+      operationId: loadDump
+      description: "Creates a graph with this name from a dump, with a new id and the same commit ids. It appears complete or not at all. A damaged or cut dump is refused with its position. This needs the right to administer all graphs."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/schema:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [graphs]
+      tags: [Schema]
       operationId: showSchema
+      description: "Shows the schema of a view. `Accept: text/plain` gets only its text."
       parameters:
-        - {$ref: "#/components/parameters/at"}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
         - {name: counts, in: query, description: "Whether the answer has the number of nodes or edges of each type, and for an open graph the types in use", schema: {type: boolean, default: false}}
       responses:
-        "200":
-          description: The schema
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/Schema"}}
-            text/plain: {schema: {type: string, description: The schema's text}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schema"}}, "text/plain": {schema: {type: string}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/schema/plan:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [graphs]
+      tags: [Schema]
       operationId: planSchema
-      description: Plans the migration of a branch to a schema. Changes nothing.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeSchema"}}}}
+      description: "Plans the migration of a branch to a schema. Changes nothing."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeSchema"}}}}
       responses:
-        "200": {description: The plan, content: {application/json: {schema: {$ref: "#/components/schemas/SchemaPlan"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SchemaPlan"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/schema/apply:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [graphs]
+      tags: [Schema]
       operationId: applySchema
-      description: |
-        Migrates a branch to a schema, as an operation. Reads and writes continue. If the migration is impossible, the
-        response is the problem `schema_invalid` with the reasons.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeSchema"}}}}
+      description: "Migrates a branch to a schema, as an operation. Reads and writes continue. If the migration is impossible, the response is the problem `schema_invalid` with the reasons. The status is 200 if the branch already follows this schema."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeSchema"}}}}
       responses:
-        "200": {description: "The branch already follows this schema", content: {application/json: {schema: {$ref: "#/components/schemas/SchemaPlan"}}}}
-        "202": {description: "The plan, and the operation that executes it", content: {application/json: {schema: {$ref: "#/components/schemas/SchemaPlan"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/SchemaPlan"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SchemaPlan"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/schema/plan:
     post:
-      tags: [graphs]
+      tags: [Schema]
       operationId: planSchemas
-      description: |
-        Plans the migration of the main branches of many graphs, a page at a time, and groups them by plan. Changes
-        nothing.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeGraphs"}}}}
+      description: "Plans the migration of the main branches of many graphs, a page at a time, and groups them by plan. Changes nothing."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeGraphs"}}}}
       responses:
-        "200": {description: The plans, content: {application/json: {schema: {$ref: "#/components/schemas/GraphPlans"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphPlans"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/schema/apply:
     post:
-      tags: [graphs]
+      tags: [Schema]
       operationId: applySchemas
-      description: |
-        Migrates the main branches of all graphs whose names match, one after the other, as one operation. A graph that
-        cannot be migrated does not stop the others. The output of the operation has the numbers of graphs, and the
-        failures by reason. After a cancellation, a further request continues with the remaining graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeGraphs"}}}}
+      description: "Migrates the main branches of all graphs whose names match, one after the other, as one operation. A graph that cannot be migrated does not stop the others. The output of the operation has the numbers of graphs, and the failures by reason. After a cancellation, a further request continues with the remaining graphs."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeGraphs"}}}}
       responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/branches:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [graphs]
+      tags: [Branch]
       operationId: listBranches
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      description: "Lists the branches, ordered by name."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: "The branches, ordered by name", content: {application/json: {schema: {$ref: "#/components/schemas/BranchPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/BranchPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
-      tags: [graphs]
+      tags: [Branch]
       operationId: createBranch
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateBranch"}}}}
+      description: "Creates a branch. No rows are copied."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateBranch"}}}}
       responses:
-        "201": {description: The branch, content: {application/json: {schema: {$ref: "#/components/schemas/Branch"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Branch"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/branches/{branch}:
-    parameters: [{$ref: "#/components/parameters/graph"}, {$ref: "#/components/parameters/branch"}]
     put:
-      tags: [graphs]
+      tags: [Branch]
       operationId: changeBranch
-      description: |
-        Protects a branch, or ends its protection. Only merges of reviews change a protected branch, and callers with the
-        right to administer, which this request needs too.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeBranch"}}}}
+      description: "Protects a branch, or ends its protection. Only merges of reviews change a protected branch, and callers with the right to administer, which this request needs too."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeBranch"}}}}
       responses:
-        "200": {description: The branch, content: {application/json: {schema: {$ref: "#/components/schemas/Branch"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Branch"}}}}
         default: {$ref: "#/components/responses/problem"}
     delete:
-      tags: [graphs]
+      tags: [Branch]
       operationId: deleteBranch
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Deletes a branch. The response has its last commit."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "200": {description: "The deleted branch and its last commit", content: {application/json: {schema: {$ref: "#/components/schemas/Branch"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Branch"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/tags:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [graphs]
+      tags: [Branch]
       operationId: listTags
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      description: "Lists the tags, ordered by name."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: "The tags, ordered by name", content: {application/json: {schema: {$ref: "#/components/schemas/TagPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/TagPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
-      tags: [graphs]
+      tags: [Branch]
       operationId: createTag
-      description: Names a commit. The tag keeps it readable, also beyond the retention and after its branch is deleted.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateTag"}}}}
+      description: "Names a commit. The tag keeps it readable, also beyond the retention and after its branch is deleted."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateTag"}}}}
       responses:
-        "201": {description: The tag, content: {application/json: {schema: {$ref: "#/components/schemas/Tag"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Tag"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/tags/{tag}:
-    parameters: [{$ref: "#/components/parameters/graph"}, {name: tag, in: path, required: true, schema: {type: string}}]
     delete:
-      tags: [graphs]
+      tags: [Branch]
       operationId: deleteTag
-      description: Needs the right to administer.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Deletes a tag. Needs the right to administer."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: tag, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "200": {description: The deleted tag, content: {application/json: {schema: {$ref: "#/components/schemas/DeletedTag"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/DeletedTag"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/commits:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [graphs]
+      tags: [Branch]
       operationId: listCommits
-      description: Lists the commits of a branch, newest first.
-      parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      description: "Lists the commits of a branch, newest first."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The commits, content: {application/json: {schema: {$ref: "#/components/schemas/CommitPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/CommitPage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/revert-to:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [graphs]
+      tags: [Branch]
       operationId: revertTo
-      description: |
-        Reverts a branch to the nodes and edges that it had at a commit or time, as one new commit. Later commits stay in the
-        history, and the branch keeps its schema: properties that were added since then get their default. During a large
-        revert, other writers of the branch are refused with `locked`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RevertTo"}}}}
-      responses:
-        "200":
-          description: |
-            The new commit, or the head if no row differs. With `Accept: text/event-stream` the response is a stream of
-            `progress` events. It ends with one event `written` or `problem`. If the client disconnects during a large
-            revert, it is cancelled and nothing is written.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/nodes/{type}/{key}:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: type, in: path, required: true, schema: {type: string}}
-      - {name: key, in: path, required: true, description: "The key as text. A composite key is a JSON array. Nodes of a type without a key have generated ids.", schema: {type: string}}
-    get:
-      tags: [rows]
-      operationId: showNode
-      parameters: [{$ref: "#/components/parameters/at"}, {$ref: "#/components/parameters/numbers"}]
-      responses:
-        "200": {description: The node, content: {application/json: {schema: {$ref: "#/components/schemas/NodeAt"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/nodes/{type}/{key}/history:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: type, in: path, required: true, schema: {type: string}}
-      - {name: key, in: path, required: true, description: "The key as text, as for the node itself", schema: {type: string}}
-    get:
-      tags: [rows]
-      operationId: nodeHistory
-      description: Lists the commits that changed a node, newest first, each with the node before and after it.
-      parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The commits, content: {application/json: {schema: {$ref: "#/components/schemas/NodeHistory"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/find:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [rows]
-      operationId: find
-      description: |
-        Finds nodes or edges of a type, or nodes of all types of an interface, by the values of properties. The rows
-        are ordered by key. The search reads the store, at any view. An index over some of the properties makes it
-        fast.
-      parameters: [{$ref: "#/components/parameters/numbers"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/FindRequest"}}}}
-      responses:
-        "200": {description: A page of rows, content: {application/json: {schema: {$ref: "#/components/schemas/Found"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/search:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [rows]
-      operationId: search
-      description: |
-        Searches nodes and edges by words and by meaning, at any view. All full-text indexes give one ranking, the vector
-        indexes another, and reciprocal rank fusion combines them. A graph without such an index is an invalid request.
+      description: "Reverts a branch to the nodes and edges that it had at a commit or time, as one new commit. Later commits stay in the history, and the branch keeps its schema: properties that were added since then get their default. During a large revert, other writers of the branch are refused with `locked`. If no row differs, the response has the head. A client that disconnects from its events cancels it."
       parameters:
-        - {$ref: "#/components/parameters/numbers"}
-        - {name: values, in: query, description: As for a query, schema: {enum: [plain, typed], default: plain}}
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SearchRequest"}}}}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RevertTo"}}}}
       responses:
-        "200": {description: The best hits, content: {application/json: {schema: {$ref: "#/components/schemas/SearchResult"}}}}
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/mutate:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [rows]
+      tags: [Row]
       operationId: mutate
-      description: Inserts, updates and deletes rows in one commit. If one row is invalid, nothing is written.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Mutate"}}}}
+      description: "Inserts, updates and deletes rows in one commit. If one row is invalid, nothing is written."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Mutate"}}}}
       responses:
-        "200": {description: The commit, content: {application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/load:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [rows]
+      tags: [Row]
       operationId: load
-      description: |
-        Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields `node`, `edge` and
-        `rows` describe the files, and the parts `file` contain them. The file names connect both:
-
-            curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \
-                 -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load
-
-        With NDJSON, the body contains the rows, and the fields are query parameters.
-
-        `mode` applies to rows without an `op`. With `merge`, the default, missing properties keep their values. `replace`
-        writes whole rows. `insert` refuses rows that exist. `sync` merges, and deletes the rows that the load does not
-        contain, for each type in the load. Two rows for one node or edge are refused. With `preview=true` nothing is
-        written, and `diff` lists the first 1,000 changes.
+      description: "Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields `node`, `edge` and `rows` describe the files, and the parts `file` contain them. The file names connect both:\n\n    curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \\\n         -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load\n\nWith NDJSON, the body contains the rows, and the fields are query parameters.\n\n`mode` applies to rows without an `op`. With `merge`, the default, missing properties keep their values. `replace` writes whole rows. `insert` refuses rows that exist. `sync` merges, and deletes the rows that the load does not contain, for each type in the load. Two rows for one node or edge are refused. With `preview=true` nothing is written, and `diff` lists the first 1,000 changes."
       parameters:
-        - {$ref: "#/components/parameters/idempotencyKey"}
-        - {$ref: "#/components/parameters/on"}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
         - {name: message, in: query, schema: {type: string, maxLength: 4096}}
-        - {name: mode, in: query, schema: {enum: [merge, replace, insert, sync], default: merge}}
+        - {name: mode, in: query, schema: {type: string, enum: [merge, replace, insert, sync], default: merge}}
         - {name: preview, in: query, schema: {type: boolean, default: false}}
-      requestBody:
-        required: true
-        content:
-          multipart/form-data:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [file]
-              properties:
-                "on": {type: string}
-                message: {type: string}
-                mode: {enum: [merge, replace, insert, sync], default: merge}
-                preview: {type: boolean, default: false, description: "Previews the load. Nothing is written."}
-                nulls: {type: string, description: "Words for null in CSV files, separated by commas. An empty field is always null."}
-                node: {type: array, items: {type: string, examples: ["Airport=airports.csv"]}}
-                edge: {type: array, items: {type: string, examples: ["Route=flights.csv:from=origin,to=destination,flights=count"]}}
-                rows: {type: array, items: {type: string, description: The name of a JSONL file}}
-                file: {type: array, items: {type: string, contentMediaType: application/octet-stream}}
-          application/x-ndjson: {schema: {$ref: "#/components/schemas/Row"}}
-      responses:
-        "200":
-          description: |
-            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with
-            one event `written` or `problem`.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/imports/{import}/files/{file}:
-    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}, {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}]
-    put:
-      tags: [rows]
-      operationId: sendImportFile
-      description: |
-        Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node
-        keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a
-        request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again.
-        An import has at most 50 files with 4 GiB together.
-      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, contentMediaType: application/octet-stream}}}}
-      responses:
-        "200": {description: The file has arrived, content: {application/json: {schema: {$ref: "#/components/schemas/ImportFile"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/imports/{import}/proposal:
-    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
-    post:
-      tags: [rows]
-      operationId: proposeImport
-      description: |
-        Proposes types, keys and relationships for the files. The request has decisions that take the place of what the
-        node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ImportChoices"}}}}
-      responses:
-        "200":
-          description: |
-            The proposal. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
-            event `proposal` or `problem`.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/ImportProposal"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/imports/{import}/load:
-    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
-    post:
-      tags: [rows]
-      operationId: loadImport
-      description: |
-        Loads the rows of the last proposal. With `create` they are the first commit of a new graph. Otherwise they are a
-        commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import
-        is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/LoadImport"}}}}
-      responses:
-        "200":
-          description: |
-            What was written. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with
-            one event `written` or `problem`.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/LoadedImport"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/imports/{import}:
-    parameters: [{$ref: "#/components/parameters/import"}, {$ref: "#/components/parameters/importGraph"}]
-    delete:
-      tags: [rows]
-      operationId: endImport
-      description: Cancels what the import does, waits for its end, and deletes the files.
-      responses:
-        "200": {description: The import has ended, content: {application/json: {schema: {$ref: "#/components/schemas/ImportEnded"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/export:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [rows]
-      operationId: export
-      description: |
-        Exports all nodes, then all edges, as one JSON row a line. `load` accepts the same format. The header
-        `Hedgerow-Commit` has the commit. If the export fails, the last line is `{"problem": {…}}`.
-
-        Parquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or
-        `problem.json` if the export fails.
-      parameters:
-        - {$ref: "#/components/parameters/at"}
-        - {$ref: "#/components/parameters/numbers"}
-        - {name: format, in: query, description: "The format of the rows", schema: {type: string, enum: [jsonl, parquet, csv], default: jsonl}}
-      responses:
-        "200":
-          description: The rows
-          headers: {Hedgerow-Commit: {schema: {type: string}}}
-          content:
-            application/x-ndjson: {schema: {$ref: "#/components/schemas/Row"}}
-            application/zip: {schema: {type: string, format: binary}}
-        default: {$ref: "#/components/responses/problem"}
-    post:
-      tags: [rows]
-      operationId: startExport
-      description: |
-        Starts an operation that writes a commit as Parquet or CSV to a location of the setting `export-locations`.
-        It needs the right to administer. Its output has `to`, `commit` and `rows`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/StartExport"}}}}
-      responses:
-        "202": {description: "The operation", content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/query:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [cypher]
-      operationId: query
-      description: |
-        Executes a Cypher query. A reading query sees one commit of the graph. A query that changes the graph needs the
-        right to write: it begins at the newest commit of the branch `at`, and its changes are one commit.
-
-        With `Accept: application/x-ndjson` the lines are `{"header": {…}}`, one array for each row, and
-        `{"summary": {…}}`. A reading query then sends its rows while it runs: there is no limit unless `maxRows` is set,
-        and the default of `timeoutMs` is its maximum. After an error the last line is `{"problem": {…}}`.
-
-        A node is `{"type", "key", "id", "properties"}`, an edge `{"type", "from", "to", "properties"}` with the keys of
-        the nodes at its ends, a path `{"nodes": […], "edges": […]}`. A point is a list of its SRID and coordinates.
-
-        With `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps
-        and nodes: `{"$date": "2026-01-31"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`,
-        `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map
-        whose only name begins with `$` is inside `{"$map": …}`. Parameters have the same form, without bytes, nodes,
-        edges and paths.
-      parameters:
-        - {$ref: "#/components/parameters/numbers"}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {enum: [plain, typed], default: plain}}
         - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Query"}}}}
+      requestBody: {required: true, content: {"multipart/form-data": {schema: {$ref: "#/components/schemas/LoadForm"}}, "application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}}}
       responses:
-        "200":
-          description: The result
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/QueryResult"}}
-            application/x-ndjson: {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array, description: A row}]}}
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/query/check:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [cypher]
-      operationId: checkQuery
-      description: Finds problems in the text of a query, and says what it would return. The query does not run.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CheckQuery"}}}}
-      responses:
-        "200": {description: "Columns, parameters and problems", content: {application/json: {schema: {$ref: "#/components/schemas/QueryCheck"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/merge:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: merge
-      description: |
-        Merges one branch into another, with any number of changes. Conflicts without a resolution are the problem
-        `merge_conflict`, which lists the first 1,000. During a large merge, other writers of
-        `into` are refused with `locked`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Merge"}}}}
-      responses:
-        "200":
-          description: |
-            The merge commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends
-            with one event `written` or `problem`. If the client disconnects during a large merge, the merge is
-            cancelled and nothing is written.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/merge/preview:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: previewMerge
-      description: Previews a merge, with its first 1,000 changes and a page of its conflicts. Changes nothing.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewMerge"}}}}
-      responses:
-        "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/merge/unify:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: unifyDuplicates
-      description: |
-        Resolves conflicts of the kind `duplicate` in an open graph, with one commit on the merged branch: its nodes take the
-        ids of the target branch's nodes, with their relationships. An entity with an `id-collision` gets a new id, so that the
-        merge keeps both. It takes up to 1,000; repeat it until `counts` is empty.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Unify"}}}}
-      responses:
-        "200": {description: The commit, content: {application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/revert:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: revert
-      description: |
-        Undoes the rows of one commit of the branch, with a new commit. It is a three-way merge whose base is the commit, so
-        later changes stay. Conflicts fail with `merge_conflict`. A merge is undone against the commit before it on its branch.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Pick"}}}}
-      responses:
-        "200":
-          description: |
-            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
-            event `written` or `problem`.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/revert/preview:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: previewRevert
-      description: |
-        Shows what a revert would change, and its conflicts. Writes nothing.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
-      responses:
-        "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/cherry-pick:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: cherryPick
-      description: |
-        Repeats the rows of one commit of any branch, with a new commit. Conflicts fail with `merge_conflict`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Pick"}}}}
-      responses:
-        "200":
-          description: |
-            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
-            event `written` or `problem`.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/cherry-pick/preview:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: previewCherryPick
-      description: |
-        Shows what a cherry-pick would change, and its conflicts. Writes nothing.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
-      responses:
-        "200": {description: The preview, content: {application/json: {schema: {$ref: "#/components/schemas/MergePreview"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/fork:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [graphs]
-      operationId: forkGraph
-      description: |
-        Creates an independent graph with the schema and the rows of a view, as its first commit. It appears complete or not at all.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Fork"}}}}
-      responses:
-        "200":
-          description: |
-            The commit. With `Accept: text/event-stream` the response is a stream of `progress` events. It ends with one
-            event `written` or `problem`.
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/dump:
-    parameters: [{$ref: "#/components/parameters/graph"}]
+  /v1/graphs/{graph}/nodes/{type}/{key}:
     get:
-      tags: [graphs]
-      operationId: dumpGraph
-      description: |
-        Writes the graph with its schemas, branches, tags, reviews, releases and all retained history, while writers continue.
-        This needs the right to administer. If the dump fails, the last line is `{"problem": {…}}`.
-      responses:
-        "200": {description: "A header, pages with checksums, and a trailer", content: {application/x-ndjson: {schema: {type: object}}}}
-        default: {$ref: "#/components/responses/problem"}
-    put:
-      tags: [graphs]
-      operationId: loadDump
-      description: |
-        Creates a graph with this name from a dump, with a new id and the same commit ids. It appears complete or not at all.
-        A damaged or cut dump is refused with its position. This needs the right to administer all graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, contentMediaType: application/octet-stream}}}}
-      responses:
-        "201": {description: The graph, content: {application/json: {schema: {$ref: "#/components/schemas/Graph"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [graphs]
-      operationId: listReviews
-      description: Lists the requests to merge a branch, newest first.
+      tags: [Row]
+      operationId: showNode
+      description: "Reads a node by its key."
       parameters:
-        - {name: state, in: query, description: "Only reviews in this state", schema: {enum: [open, returned, merged, closed]}}
-        - {$ref: "#/components/parameters/limit"}
-        - {$ref: "#/components/parameters/after"}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: type, in: path, required: true, schema: {type: string}}
+        - {name: key, in: path, required: true, description: "The key as text. A composite key is a JSON array. Nodes of a type without a key have generated ids.", schema: {type: string}}
+        - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
       responses:
-        "200": {description: The reviews, content: {application/json: {schema: {$ref: "#/components/schemas/ReviewPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/NodeAt"}}}}
         default: {$ref: "#/components/responses/problem"}
-    post:
-      tags: [graphs]
-      operationId: openReview
-      description: |
-        Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that
-        has not ended: a further request replaces its title and message, and opens it again if it was returned. The merge
-        of the branches ends it.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/OpenReview"}}}}
-      responses:
-        "201": {description: The review, content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
+  /v1/graphs/{graph}/nodes/{type}/{key}/history:
     get:
-      tags: [graphs]
-      operationId: showReview
-      description: The review, with what its merge would do now
-      responses:
-        "200": {description: The review, content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/changes:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
-    get:
-      tags: [graphs]
-      operationId: listReviewChanges
-      description: A page of the changes that the merge would make in `into`, with the stored decisions. `from` is the head of `into`.
+      tags: [Row]
+      operationId: nodeHistory
+      description: "Lists the commits that changed a node, newest first, each with the node before and after it."
       parameters:
-        - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
-        - {name: op, in: query, description: "Lists only changes of this kind", schema: {enum: [insert, update, delete]}}
-        - {name: limit, in: query, schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
-        - {$ref: "#/components/parameters/after"}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: type, in: path, required: true, schema: {type: string}}
+        - {name: key, in: path, required: true, description: "The key as text, as for the node itself", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The changes, content: {application/json: {schema: {$ref: "#/components/schemas/Diff"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/NodeHistory"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/conflicts:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
-    get:
-      tags: [graphs]
-      operationId: listReviewConflicts
-      description: A page of all conflicts, ordered by id, with the decisions that apply
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The conflicts, content: {application/json: {schema: {$ref: "#/components/schemas/ReviewConflictPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/resolutions:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
-    put:
-      tags: [graphs]
-      operationId: decideReview
-      description: |
-        Stores decisions about conflicts. Each replaces the earlier one for its conflict, and the others stay. A decision
-        applies as long as the three values of the conflict stay the same. The response has no `effect`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/DecideReview"}}}}
-      responses:
-        "200": {description: The review, content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/return:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
+  /v1/graphs/{graph}/find:
     post:
-      tags: [graphs]
-      operationId: returnReview
-      description: Gives the review back to its author. Agents read the message with the MCP tool `reviews`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ReturnReview"}}}}
-      responses:
-        "200": {description: The review, content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/merge:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
-    post:
-      tags: [graphs]
-      operationId: mergeReview
-      description: |
-        Merges the branch with the stored decisions. The checks of `into` run on exactly what is merged. If one fails, the
-        merge is refused with `check_failed`, unless the request gives a reason, which needs the right to administer and
-        is recorded in the commit. Commits or decisions that the request does not prove to have seen give `precondition_failed`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MergeReview"}}}}
-      responses:
-        "200":
-          description: The merge commit, or a stream of `progress` events as for other merges
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/WriteResult"}}
-            text/event-stream: {schema: {$ref: "#/components/schemas/Progress"}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/undo:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
-    post:
-      tags: [graphs]
-      operationId: undoReview
-      description: |
-        Opens a review that undoes a merge. Its branch `undo/REVIEW-SUFFIX` starts at the merge and has the rows before it.
-        Later commits stay; where they changed the same values, the new review has conflicts.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "201": {description: The new review, content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/reviews/{review}/close:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: review, in: path, required: true, schema: {type: string}}
-    post:
-      tags: [graphs]
-      operationId: closeReview
-      description: Closes a review without a merge. Its author reads the reason.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody:
-        required: false
-        content:
-          application/json: {schema: {$ref: "#/components/schemas/CloseReview"}}
-      responses:
-        "200": {description: The closed review, content: {application/json: {schema: {$ref: "#/components/schemas/Review"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/queries:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [cypher]
-      operationId: listGraphQueries
-      description: |
-        The stored queries of the graph, ordered by name. They are versioned with its branches. A token that is limited to
-        queries gets its own ones of `main`, without their texts.
-      parameters: [{$ref: "#/components/parameters/at"}, {$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The queries, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/queries/{name}:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
-    put:
-      tags: [cypher]
-      operationId: saveGraphQuery
-      description: Saves a query as one commit of a branch, or replaces it.
-      parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SaveGraphQuery"}}}}
-      responses:
-        "200": {description: The query with its commit, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    delete:
-      tags: [cypher]
-      operationId: deleteGraphQuery
-      description: Deletes a query as one commit of a branch.
-      parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "200": {description: The commit, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/queries/{name}/run:
-    parameters:
-      - {$ref: "#/components/parameters/graph"}
-      - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
-    post:
-      tags: [cypher]
-      operationId: runGraphQuery
-      description: |
-        Runs a stored query with typed parameters. The response is that of `query`. A mutation makes one commit, and needs
-        the right to write to the branch.
+      tags: [Row]
+      operationId: find
+      description: "Finds nodes or edges of a type, or nodes of all types of an interface, by the values of properties. The rows are ordered by key. The search reads the store, at any view. An index over some of the properties makes it fast."
       parameters:
-        - {$ref: "#/components/parameters/numbers"}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {enum: [plain, typed], default: plain}}
-        - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunGraphQuery"}}}}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/FindRequest"}}}}
       responses:
-        "200":
-          description: The result
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/QueryResult"}}
-            application/x-ndjson: {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array, description: A row}]}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Found"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/gq/run:
-    parameters: [{$ref: "#/components/parameters/graph"}]
+  /v1/graphs/{graph}/search:
     post:
-      tags: [cypher]
-      operationId: runGq
-      description: Runs one query of a .gq file. The response is that of `query`, and errors have positions in the file.
+      tags: [Row]
+      operationId: search
+      description: "Searches nodes and edges by words and by meaning, at any view. All full-text indexes give one ranking, the vector indexes another, and reciprocal rank fusion combines them. A graph without such an index is an invalid request."
       parameters:
-        - {$ref: "#/components/parameters/numbers"}
-        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {enum: [plain, typed], default: plain}}
-        - {$ref: "#/components/parameters/idempotencyKey"}
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/RunGq"}}}}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SearchRequest"}}}}
       responses:
-        "200":
-          description: The result
-          content:
-            application/json: {schema: {$ref: "#/components/schemas/QueryResult"}}
-            application/x-ndjson: {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array, description: A row}]}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/gq/store:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [cypher]
-      operationId: storeGq
-      description: Stores all queries of a .gq file as one commit of a branch, or none. They replace those with their names.
-      parameters: [{$ref: "#/components/parameters/on"}, {$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/GqFile"}}}}
-      responses:
-        "200": {description: The queries with their commit, content: {application/json: {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/compare:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    post:
-      tags: [cypher]
-      operationId: compare
-      description: |
-        Runs queries on two versions of the graph, and compares the results. The response has one line for each query,
-        sent when it is known. The second version can be the result of a merge that is not made; in a conflict without a
-        resolution, it has the value of `into`. Both branches are read once, whatever is committed meanwhile.
-      parameters: [{name: numbers, in: query, description: "`safe` writes integers beyond 2^53 as strings", schema: {enum: [plain, safe]}}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Compare"}}}}
-      responses:
-        "200": {description: The comparisons, content: {application/x-ndjson: {schema: {$ref: "#/components/schemas/Comparison"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SearchResult"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/diff:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [rows]
+      tags: [Row]
       operationId: diff
+      description: "Lists the rows that differ between two views."
       parameters:
-        - {name: from, in: query, required: true, description: A view, schema: {type: string}}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: from, in: query, required: true, description: "A view", schema: {type: string}}
         - {name: to, in: query, description: "A view, `main` when absent", schema: {type: string}}
-        - {name: type, in: query, description: "Lists only rows of this node or edge type. `counts` has all types.", schema: {type: string}}
-        - {name: op, in: query, description: "Lists only changes of this kind", schema: {enum: [insert, update, delete]}}
+        - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
+        - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
-        - {$ref: "#/components/parameters/after"}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: "The rows that differ", content: {application/json: {schema: {$ref: "#/components/schemas/Diff"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Diff"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/feed:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     get:
-      tags: [rows]
+      tags: [Row]
       operationId: feed
-      description: |
-        Lists the commits of a branch after a commit, oldest first, with the changed rows. Commits are never split.
+      description: "Lists the commits of a branch after a commit, oldest first, with the changed rows. Commits are never split. `after` is a commit; without it, the feed starts at the first one."
       parameters:
-        - {$ref: "#/components/parameters/on"}
-        - {name: after, in: query, description: "A commit. Without it, the feed starts at the first commit.", schema: {type: string}}
-        - {name: waitMs, in: query, description: "The maximum time to wait for a first commit", schema: {type: integer, minimum: 0, maximum: 30000}}
-        - {$ref: "#/components/parameters/limit"}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {name: waitMs, in: query, description: "The maximum time to wait for a first commit", schema: {type: integer, minimum: 0, maximum: 30000, default: 0}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The commits, content: {application/json: {schema: {$ref: "#/components/schemas/Feed"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Feed"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/release:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [cypher]
-      operationId: showRelease
-      description: The commit that readers of a branch see, compared with its newest one.
-      parameters: [{name: branch, in: query, description: "`main` when absent", schema: {type: string}}]
-      responses:
-        "200": {description: What readers see, content: {application/json: {schema: {$ref: "#/components/schemas/Release"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    post:
-      tags: [cypher]
-      operationId: changeRelease
-      description: |
-        `promote` pins a commit that passes the checks: readers of the branch see it until the next change. `rollback` returns them to the
-        release before. `follow` lets them see the newest commit again. Running queries finish on their commit.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}, {$ref: "#/components/parameters/lockToken"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeRelease"}}}}
-      responses:
-        "200": {description: What readers see now, content: {application/json: {schema: {$ref: "#/components/schemas/Release"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/sources:
-    get:
-      tags: [sources]
-      operationId: listSources
-      description: |
-        The sources of the graphs that the token sees.
-      parameters: [{name: graph, in: query, description: Only that of this graph, schema: {type: string}}, {$ref: "#/components/parameters/after"}, {$ref: "#/components/parameters/limit"}]
-      responses:
-        "200": {description: A page, content: {application/json: {schema: {$ref: "#/components/schemas/SourcePage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/sources/plan:
-    post:
-      tags: [sources]
-      operationId: planSource
-      description: |
-        Reads the catalog or the files, and proposes a mapping and a schema. Needs the right to administer all graphs.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SourceUpstream"}}}}
-      responses:
-        "200": {description: The plan, content: {application/json: {schema: {$ref: "#/components/schemas/SourcePlan"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/source:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [sources]
-      operationId: showSource
-      description: |
-        The source with its freshness, last failure and mapping.
-      responses:
-        "200": {description: The source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
-        default: {$ref: "#/components/responses/problem"}
+  /v1/imports/{import}/files/{file}:
     put:
-      tags: [sources]
-      operationId: addSource
-      description: |
-        Gives a typed graph a source, which is `stale` until its first load is merged. Needs the right to administer all graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/AddSource"}}}}
+      tags: [Import]
+      operationId: sendImportFile
+      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 50 files with 4 GiB together."
+      parameters:
+        - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
+        - {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}
+        - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
+      requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
-        "200": {description: The source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ImportFile"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/imports/{import}/proposal:
     post:
-      tags: [sources]
-      operationId: changeSource
-      description: |
-        `touch` needs the right to write to main, and the other actions the right to administer. A snapshot follows in the background.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeSource"}}}}
+      tags: [Import]
+      operationId: proposeImport
+      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Its last event is called `proposal`."
+      parameters:
+        - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
+        - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ImportChoices"}}}}
       responses:
-        "200": {description: The source, content: {application/json: {schema: {$ref: "#/components/schemas/Source"}}}}
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/ImportProposal"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
-    delete:
-      tags: [sources]
-      operationId: removeSource
-      description: |
-        Removes the source. The graph keeps its rows, and other writers can change them.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "200": {description: The graph, content: {application/json: {schema: {$ref: "#/components/schemas/RemovedSource"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/lock:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [cypher]
-      operationId: showLock
-      description: The materialization lock. Only its holder changes releases.
-      responses:
-        "200": {description: The lock, content: {application/json: {schema: {$ref: "#/components/schemas/Lock"}}}}
-        default: {$ref: "#/components/responses/problem"}
+  /v1/imports/{import}/load:
     post:
-      tags: [cypher]
-      operationId: acquireLock
-      description: |
-        Takes the lock for a lease, or extends the lease of the lock whose token the request has. While another caller
-        holds the lock, the response is the problem `locked`.
-      parameters: [{$ref: "#/components/parameters/lockToken"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/AcquireLock"}}}}
+      tags: [Import]
+      operationId: loadImport
+      description: "Loads the rows of the last proposal. With `create` they are the first commit of a new graph. Otherwise they are a commit on a new branch of the graph, with a review for its merge into `main`. After a failure, and when the import is deleted meanwhile, there is neither the graph nor the branch. A repeated request gets the first response."
+      parameters:
+        - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
+        - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/LoadImport"}}}}
       responses:
-        "200": {description: The lock with its token, content: {application/json: {schema: {$ref: "#/components/schemas/Lock"}}}}
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/LoadedImport"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/imports/{import}:
     delete:
-      tags: [cypher]
-      operationId: releaseLock
-      description: Releases the lock. Without a token, an administrator breaks the lock of another holder.
-      parameters: [{$ref: "#/components/parameters/lockToken"}]
+      tags: [Import]
+      operationId: endImport
+      description: "Cancels what the import does, waits for its end, and deletes the files."
+      parameters:
+        - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
+        - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       responses:
-        "200": {description: The lock, content: {application/json: {schema: {$ref: "#/components/schemas/Lock"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ImportEnded"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/query:
+    post:
+      tags: [Query]
+      operationId: query
+      description: "Executes a Cypher query. A reading query sees one commit of the graph. A query that changes the graph needs the right to write: it begins at the newest commit of the branch `at`, and its changes are one commit.\n\nWith `Accept: application/x-ndjson` the lines are {@code {\"header\": {…}}}, one array for each row, and {@code {\"summary\": {…}}}. A reading query then sends its rows while it runs: there is no limit unless `maxRows` is set, and the default of `timeoutMs` is its maximum. After an error the last line is {@code {\"problem\": {…}}}.\n\nA node is `{\"type\", \"key\", \"id\", \"properties\"}`, an edge `{\"type\", \"from\", \"to\", \"properties\"}` with the keys of the nodes at its ends, a path `{\"nodes\": […], \"edges\": […]}`. A point is a list of its SRID and coordinates.\n\nWith `values=typed`, each value that JSON does not have is an object that names its type, also inside lists, maps and nodes: `{\"$date\": \"2026-01-31\"}`. The other types are `$datetime`, `$localdatetime`, `$time`, `$localtime`, `$duration`, `$decimal`, `$bytes` (base64), `$float` for `NaN` and infinity, `$point`, `$node`, `$edge` and `$path`. A map whose only name begins with `$` is inside `{\"$map\": …}`. Parameters have the same form, without bytes, nodes, edges and paths."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Query"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryResult"}}, "application/x-ndjson": {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array}]}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/query/check:
+    post:
+      tags: [Query]
+      operationId: checkQuery
+      description: "Finds problems in the text of a query, and says what it would return. The query does not run."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CheckQuery"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryCheck"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/queries:
     get:
-      tags: [cypher]
+      tags: [Query]
       operationId: listQueries
-      description: The queries that run now, the oldest first.
+      description: "The queries that run now, the oldest first."
       responses:
-        "200": {description: The queries, content: {application/json: {schema: {$ref: "#/components/schemas/RunningQueries"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RunningQueries"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/queries/slow:
     get:
-      tags: [cypher]
+      tags: [Query]
       operationId: slowQueries
-      description: |
-        The queries that this node has run since its start, with their number, time, memory and last plan. Queries that
-        differ only in values count together, and the text has `?` for each value. The node keeps the 500 texts that took
-        most time.
+      description: "The queries that this node has run since its start, with their number, time, memory and last plan. Queries that differ only in values count together, and the text has `?` for each value. The node keeps the 500 texts that took most time."
       parameters:
-        - {name: sort, in: query, description: What comes first, schema: {enum: [total, p99, count, memory], default: total}}
-        - {$ref: "#/components/parameters/limit"}
-        - {$ref: "#/components/parameters/after"}
+        - {name: sort, in: query, description: "What comes first", schema: {type: string, enum: [total, p99, count, memory], default: total}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The queries, content: {application/json: {schema: {$ref: "#/components/schemas/SlowQueries"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SlowQueries"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/queries/{id}:
-    parameters: [{name: id, in: path, required: true, description: The id of a running query, schema: {type: string}}]
     delete:
-      tags: [cypher]
+      tags: [Query]
       operationId: cancelQuery
-      description: |
-        Cancels a query. Its caller gets the problem `cancelled`. The query of another token needs the right
-        to administer.
+      description: "Cancels a query. Its caller gets the problem `cancelled`. The query of another token needs the right to administer."
+      parameters:
+        - {name: id, in: path, required: true, description: "The id of a running query", schema: {type: string}}
       responses:
-        "200": {description: The cancelled query, content: {application/json: {schema: {$ref: "#/components/schemas/RunningQuery"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RunningQuery"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/queries:
+    get:
+      tags: [StoredQuery]
+      operationId: listGraphQueries
+      description: "The stored queries of the graph, ordered by name. They are versioned with its branches. A token that is limited to queries gets its own ones of `main`, without their texts."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/queries/{name}:
+    put:
+      tags: [StoredQuery]
+      operationId: saveGraphQuery
+      description: "Saves a query as one commit of a branch, or replaces it."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SaveGraphQuery"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [StoredQuery]
+      operationId: deleteGraphQuery
+      description: "Deletes a query as one commit of a branch."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/queries/{name}/run:
+    post:
+      tags: [StoredQuery]
+      operationId: runGraphQuery
+      description: "Runs a stored query with typed parameters. The response is that of `query`. A mutation makes one commit, and needs the right to write to the branch."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 100}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RunGraphQuery"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryResult"}}, "application/x-ndjson": {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array}]}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/gq/run:
+    post:
+      tags: [StoredQuery]
+      operationId: runGq
+      description: "Runs one query of a .gq file. The response is that of `query`, and errors have positions in the file."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: values, in: query, description: "`typed` names the types of dates, decimals and other values", schema: {type: string, enum: [plain, typed], default: plain}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RunGq"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/QueryResult"}}, "application/x-ndjson": {schema: {oneOf: [{$ref: "#/components/schemas/QueryLine"}, {type: array}]}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/gq/store:
+    post:
+      tags: [StoredQuery]
+      operationId: storeGq
+      description: "Stores all queries of a .gq file as one commit of a branch, or none. They replace those with their names."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/GqFile"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphQueryPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/compare:
+    post:
+      tags: [StoredQuery]
+      operationId: compare
+      description: "Runs queries on two versions of the graph, and compares the results. The response has one line for each query, sent when it is known. The second version can be the result of a merge that is not made; in a conflict without a resolution, it has the value of `into`. Both branches are read once, whatever is committed meanwhile."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers beyond 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Compare"}}}}
+      responses:
+        "200": {description: Success, content: {"application/x-ndjson": {schema: {$ref: "#/components/schemas/Comparison"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/merge:
+    post:
+      tags: [Merge]
+      operationId: merge
+      description: "Merges one branch into another, with any number of changes. Conflicts without a resolution are the problem `merge_conflict`, which lists the first 1,000. During a large merge, other writers of `into` are refused with `locked`. A client that disconnects from its events cancels it."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Merge"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/merge/preview:
+    post:
+      tags: [Merge]
+      operationId: previewMerge
+      description: "Previews a merge, with its first 1,000 changes and a page of its conflicts. Changes nothing."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PreviewMerge"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/merge/unify:
+    post:
+      tags: [Merge]
+      operationId: unifyDuplicates
+      description: "Resolves conflicts of the kind `duplicate` in an open graph, with one commit on the merged branch: its nodes take the ids of the target branch's nodes, with their relationships. An entity with an `id-collision` gets a new id, so that the merge keeps both. It takes up to 1,000; repeat it until `counts` is empty."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Unify"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/revert:
+    post:
+      tags: [Merge]
+      operationId: revert
+      description: "Undoes the rows of one commit of the branch, with a new commit. It is a three-way merge whose base is the commit, so later changes stay. Conflicts fail with `merge_conflict`. A merge is undone against the commit before it on its branch."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Pick"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/revert/preview:
+    post:
+      tags: [Merge]
+      operationId: previewRevert
+      description: "Shows what a revert would change, and its conflicts. Writes nothing."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/cherry-pick:
+    post:
+      tags: [Merge]
+      operationId: cherryPick
+      description: "Repeats the rows of one commit of any branch, with a new commit. Conflicts fail with `merge_conflict`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Pick"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/cherry-pick/preview:
+    post:
+      tags: [Merge]
+      operationId: previewCherryPick
+      description: "Shows what a cherry-pick would change, and its conflicts. Writes nothing."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PreviewPick"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MergePreview"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews:
+    get:
+      tags: [Review]
+      operationId: listReviews
+      description: "Lists the requests to merge a branch, newest first."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: state, in: query, description: "Only reviews in this state", schema: {type: string, enum: [open, returned, merged, closed]}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ReviewPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Review]
+      operationId: openReview
+      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request replaces its title and message, and opens it again if it was returned. The merge of the branches ends it."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/OpenReview"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}:
+    get:
+      tags: [Review]
+      operationId: showReview
+      description: "The review, with what its merge would do now."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/changes:
+    get:
+      tags: [Review]
+      operationId: listReviewChanges
+      description: "A page of the changes that the merge would make in `into`, with the stored decisions. `from` is the head of `into`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
+        - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
+        - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Diff"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/conflicts:
+    get:
+      tags: [Review]
+      operationId: listReviewConflicts
+      description: "A page of all conflicts, ordered by id, with the decisions that apply."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ReviewConflictPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/resolutions:
+    put:
+      tags: [Review]
+      operationId: decideReview
+      description: "Stores decisions about conflicts. Each replaces the earlier one for its conflict, and the others stay. A decision applies as long as the three values of the conflict stay the same. The response has no `effect`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/DecideReview"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/return:
+    post:
+      tags: [Review]
+      operationId: returnReview
+      description: "Gives the review back to its author. Agents read the message with the MCP tool `reviews`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ReturnReview"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/merge:
+    post:
+      tags: [Review]
+      operationId: mergeReview
+      description: "Merges the branch with the stored decisions. The checks of `into` run on exactly what is merged. If one fails, the merge is refused with `check_failed`, unless the request gives a reason, which needs the right to administer and is recorded in the commit. Commits or decisions that the request does not prove to have seen give `precondition_failed`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MergeReview"}}}}
+      responses:
+        "200": {description: "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.", content: {"application/json": {schema: {$ref: "#/components/schemas/WriteResult"}}, "text/event-stream": {schema: {$ref: "#/components/schemas/Progress"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/undo:
+    post:
+      tags: [Review]
+      operationId: undoReview
+      description: "Opens a review that undoes a merge. Its branch `undo/REVIEW-SUFFIX` starts at the merge and has the rows before it. Later commits stay; where they changed the same values, the new review has conflicts."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/close:
+    post:
+      tags: [Review]
+      operationId: closeReview
+      description: "Closes a review without a merge. Its author reads the reason."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: false, content: {"application/json": {schema: {$ref: "#/components/schemas/CloseReview"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/release:
+    get:
+      tags: [Release]
+      operationId: showRelease
+      description: "The commit that readers of a branch see, compared with its newest one."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: branch, in: query, description: "`main` when absent", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Release"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Release]
+      operationId: changeRelease
+      description: "`promote` pins a commit that passes the checks: readers of the branch see it until the next change. `rollback` returns them to the release before. `follow` lets them see the newest commit again. Running queries finish on their commit."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: X-Materialization-Lock-Token, in: header, description: "The token of a materialization lock that the caller holds", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeRelease"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Release"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/warm:
-    parameters: [{$ref: "#/components/parameters/graph"}]
     post:
-      tags: [cypher]
+      tags: [Release]
       operationId: warm
-      description: Reads the newest commit of main into memory before the first query.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Reads the newest commit of main into memory before the first query."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/lock:
+    get:
+      tags: [Release]
+      operationId: showLock
+      description: "The materialization lock. Only its holder changes releases."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Lock"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Release]
+      operationId: acquireLock
+      description: "Takes the lock for a lease, or extends the lease of the lock whose token the request has. While another caller holds the lock, the response is the problem `locked`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: X-Materialization-Lock-Token, in: header, description: "The token of a materialization lock that the caller holds", schema: {type: string}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/AcquireLock"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Lock"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [Release]
+      operationId: releaseLock
+      description: "Releases the lock. Without a token, an administrator breaks the lock of another holder."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: X-Materialization-Lock-Token, in: header, description: "The token of a materialization lock that the caller holds", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Lock"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/operations:
     get:
-      tags: [operations]
+      tags: [Operation]
       operationId: listOperations
-      description: Lists operations, newest first.
+      description: "Lists operations, newest first."
       parameters:
         - {name: graph, in: query, description: "Only operations on this graph", schema: {type: string}}
         - {name: table, in: query, description: "The operations on this table, which are in no other list", schema: {type: string}}
-        - {name: state, in: query, description: "`in-flight` for operations that have not ended, or `ended`", schema: {enum: [in-flight, ended]}}
-        - {$ref: "#/components/parameters/limit"}
-        - {$ref: "#/components/parameters/after"}
+        - {name: state, in: query, description: "`in-flight` for operations that have not ended, or `ended`", schema: {type: string, enum: [in-flight, ended]}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The operations, content: {application/json: {schema: {$ref: "#/components/schemas/OperationPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/OperationPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
-      tags: [operations]
+      tags: [Automation]
       operationId: startOperations
-      description: Queues tasks that can wait for each other and for existing operations. A cycle is rejected.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/StartOperations"}}}}
+      description: "Queues tasks that can wait for each other and for existing operations. A cycle is rejected."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/StartOperations"}}}}
       responses:
-        "202": {description: The operations, content: {application/json: {schema: {$ref: "#/components/schemas/OperationPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/schedules:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [operations]
-      operationId: listSchedules
-      description: Ordered by name.
-      responses:
-        "200": {description: The schedules, content: {application/json: {schema: {$ref: "#/components/schemas/Schedules"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/schedules/{name}:
-    parameters: [{$ref: "#/components/parameters/graph"}, {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
-    put:
-      tags: [operations]
-      operationId: putSchedule
-      description: Creates or replaces a schedule. Needs the right to administer.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutSchedule"}}}}
-      responses:
-        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    delete:
-      tags: [operations]
-      operationId: deleteSchedule
-      description: Its operations continue.
-      responses:
-        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/schedules/{name}/pause:
-    parameters: [{$ref: "#/components/parameters/graph"}, {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
-    post:
-      tags: [operations]
-      operationId: pauseSchedule
-      description: Suspends its runs.
-      responses:
-        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/graphs/{graph}/schedules/{name}/resume:
-    parameters: [{$ref: "#/components/parameters/graph"}, {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
-    post:
-      tags: [operations]
-      operationId: resumeSchedule
-      description: Continues its runs, and resets its count of failures.
-      responses:
-        "200": {description: The schedule, content: {application/json: {schema: {$ref: "#/components/schemas/Schedule"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/webhooks:
-    get:
-      tags: [operations]
-      operationId: listWebhooks
-      description: Needs the right to administer all graphs.
-      responses:
-        "200": {description: The webhooks, content: {application/json: {schema: {$ref: "#/components/schemas/Webhooks"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/webhooks/{name}:
-    parameters: [{name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
-    put:
-      tags: [operations]
-      operationId: putWebhook
-      description: Creates or replaces a webhook, with a new secret. The setting `webhook-hosts` must allow its host.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutWebhook"}}}}
-      responses:
-        "200": {description: The webhook, content: {application/json: {schema: {$ref: "#/components/schemas/Webhook"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    delete:
-      tags: [operations]
-      operationId: deleteWebhook
-      description: Its queued events are not sent.
-      responses:
-        "200": {description: The webhook, content: {application/json: {schema: {$ref: "#/components/schemas/Webhook"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/webhooks/{name}/test:
-    parameters: [{name: name, in: path, required: true, schema: {type: string, maxLength: 64}}]
-    post:
-      tags: [operations]
-      operationId: testWebhook
-      description: Queues the event `webhook.test`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/OperationPage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/operations/{operation}:
-    parameters: [{$ref: "#/components/parameters/operation"}]
     get:
-      tags: [operations]
+      tags: [Operation]
       operationId: showOperation
+      description: "Shows an operation with its steps."
+      parameters:
+        - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
       responses:
-        "200": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/operations/{operation}/cancel:
-    parameters: [{$ref: "#/components/parameters/operation"}]
     post:
-      tags: [operations]
+      tags: [Operation]
       operationId: cancelOperation
-      description: |
-        Requests cancellation. The operation stops at its next step. An ended operation does not change. This needs
-        the right that starting the operation needs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Requests cancellation. The operation stops at its next step. An ended operation does not change. This needs the right that starting the operation needs."
+      parameters:
+        - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/operations/{operation}/retry:
-    parameters: [{$ref: "#/components/parameters/operation"}]
     post:
-      tags: [operations]
+      tags: [Operation]
       operationId: retryOperation
-      description: |
-        Runs an operation that failed, expired or was cancelled again, as a new operation with the same request. This
-        needs the right that starting the operation needs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Runs an operation that failed, expired or was cancelled again, as a new operation with the same request. This needs the right that starting the operation needs."
+      parameters:
+        - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "202": {description: The new operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/operations/{operation}/events:
-    parameters: [{$ref: "#/components/parameters/operation"}]
     get:
-      tags: [operations]
+      tags: [Operation]
       operationId: watchOperation
-      description: |
-        Server-sent events `operation`, each with the whole operation. The first event has the current state, and each
-        change sends another. The stream ends when the operation ends. A client that reconnects gets the current state
-        first. The stream ends with an event `problem` when the token is revoked or expires.
+      description: "Server-sent events `operation`, each with the whole operation. The first event has the current state, and each change sends another. The stream ends when the operation ends. A client that reconnects gets the current state first. The stream ends with an event `problem` when the token is revoked or expires."
+      parameters:
+        - {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
       responses:
-        "200": {description: The events, content: {text/event-stream: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "200": {description: Success, content: {"text/event-stream": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/events:
     get:
-      tags: [operations]
+      tags: [Operation]
       operationId: watchAll
-      description: |
-        Server-sent events `operation` for the newest operations, each with the whole operation after a change. With
-        `graph`, also events `branch` and `review` for each one of these graphs that changes. A commit changes the head of
-        its branch. They only have names; read what you show after a connection begins, and again after an event.
-
-        After a lost connection, the header `Last-Event-ID` continues the stream, also on another node: the response begins
-        with what has changed since. An event `branches` then says that some were created or deleted. The stream ends with
-        an event `problem` when the token is revoked or expires.
+      description: "Server-sent events `operation` for the newest operations, each with the whole operation after a change. With `graph`, also events `branch` and `review` for each one of these graphs that changes. A commit changes the head of its branch. They only have names; read what you show after a connection begins, and again after an event.\n\nAfter a lost connection, the header `Last-Event-ID` continues the stream, also on another node: the response begins with what has changed since. An event `branches` then says that some were created or deleted. The stream ends with an event `problem` when the token is revoked or expires."
       parameters:
         - {name: graph, in: query, description: "Also sends what changes in these graphs, at most 20, with commas between their names", schema: {type: string}}
-        - {name: Last-Event-ID, in: header, description: The last `id` of the stream before, schema: {type: string}}
+        - {name: Last-Event-ID, in: header, description: "The last `id` of the stream before", schema: {type: string}}
       responses:
-        "200": {description: The events, content: {text/event-stream: {schema: {$ref: "#/components/schemas/Operation"}}}}
+        "200": {description: Success, content: {"text/event-stream": {schema: {$ref: "#/components/schemas/Operation"}}}}
         default: {$ref: "#/components/responses/problem"}
-  /v1/instances:
+  /v1/graphs/{graph}/schedules:
     get:
-      tags: [fleet]
-      operationId: listInstances
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The instances, content: {application/json: {schema: {$ref: "#/components/schemas/InstancePage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/provider:
-    get:
-      tags: [fleet]
-      operationId: showProvider
-      description: Asks the provider for its instances, volumes and snapshots. It needs no answer of their cells.
-      responses:
-        "200": {description: The provider, content: {application/json: {schema: {$ref: "#/components/schemas/Provider"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/provider/operations:
-    post:
-      tags: [fleet]
-      operationId: startProviderTask
-      description: Replaces an instance, or creates, grows or snapshots a volume. This needs the right to administer the fleet.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ProviderTask"}}}}
-      responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/volumes:
-    get:
-      tags: [fleet]
-      operationId: listVolumes
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The volumes, content: {application/json: {schema: {$ref: "#/components/schemas/VolumePage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/placements/{graph}:
-    parameters: [{$ref: "#/components/parameters/graph"}]
-    get:
-      tags: [fleet]
-      operationId: showPlacement
-      responses:
-        "200": {description: The cell of the graph, content: {application/json: {schema: {$ref: "#/components/schemas/Placement"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/allocations/{name}:
-    parameters: [{name: name, in: path, required: true, schema: {type: string}}]
-    get:
-      tags: [fleet]
-      operationId: explainPlacement
-      description: Says which cell would get a new graph of this name, and why the others would not.
-      parameters: [{name: tier, in: query, schema: {type: string}}, {name: zone, in: query, schema: {type: string}}, {name: cell, in: query, schema: {type: string}}, {name: parent, in: query, schema: {type: string}}]
-      responses:
-        "200": {description: The cells that were considered, content: {application/json: {schema: {$ref: "#/components/schemas/PlacementExplanation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cells:
-    get:
-      tags: [fleet]
-      operationId: listCells
-      description: Lists the cells of the fleet. Only the tenant `default` operates it.
-      responses:
-        "200": {description: The cells, content: {application/json: {schema: {$ref: "#/components/schemas/Cells"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    post:
-      tags: [fleet]
-      operationId: createCell
-      description: Adds a cell. For one that has no node yet, it replaces the token.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateCell"}}}}
-      responses:
-        "201": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cells/{cell}:
-    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
-    delete:
-      tags: [fleet]
-      operationId: removeCell
-      description: Removes a cell permanently. It fails with `wrong_state` while the cell has graphs.
-      parameters: [{name: lost, in: query, description: Gives up the graphs of a silent cell, schema: {type: boolean}}, {$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cells/{cell}/cordon:
-    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
-    post:
-      tags: [fleet]
-      operationId: cordonCell
-      description: The cell serves its graphs, and gets no new ones.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cells/{cell}/uncordon:
-    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
-    post:
-      tags: [fleet]
-      operationId: uncordonCell
-      description: The cell gets new graphs again.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "200": {description: The cell, content: {application/json: {schema: {$ref: "#/components/schemas/Cell"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cells/{cell}/drain:
-    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
-    post:
-      tags: [fleet]
-      operationId: drainCell
-      description: Cordons a cell and moves its graphs to the others of its tier. It fails with `no_capacity` unless all fit.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/fleet/plan:
-    get:
-      tags: [fleet]
-      operationId: planMoves
-      description: Says what a rebalance would move, or the drain of a cell.
-      parameters: [{name: drain, in: query, description: The name of a cell, schema: {type: string}}]
-      responses:
-        "200": {description: The plan, content: {application/json: {schema: {$ref: "#/components/schemas/FleetPlan"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/fleet/rebalance:
-    post:
-      tags: [fleet]
-      operationId: rebalanceFleet
-      description: Moves graphs until the cells of each tier have a similar load.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/fleet/reconcile:
-    post:
-      tags: [fleet]
-      operationId: reconcileFleet
-      description: Compares registry, cells and volumes. The output of the operation has the `findings`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Reconcile"}}}}
-      responses:
-        "202": {description: The operation, content: {application/json: {schema: {$ref: "#/components/schemas/Operation"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cells/{cell}/graphs:
-    parameters: [{name: cell, in: path, required: true, schema: {type: string}}]
-    get:
-      tags: [fleet]
-      operationId: listCellGraphs
-      description: Lists the graphs of all tenants in a cell by id, with the deleted and the arriving ones.
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The placements, content: {application/json: {schema: {$ref: "#/components/schemas/PlacementPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/tiers:
-    get:
-      tags: [fleet]
-      operationId: listTiers
-      description: Lists the tiers that a new graph can ask for.
-      responses:
-        "200": {description: The tiers, content: {application/json: {schema: {$ref: "#/components/schemas/Tiers"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/tiers/{tier}:
-    parameters: [{name: tier, in: path, required: true, schema: {type: string}}]
-    put:
-      tags: [fleet]
-      operationId: putTier
-      description: Creates a tier, or replaces all its limits.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PutTier"}}}}
-      responses:
-        "200": {description: The tier, content: {application/json: {schema: {$ref: "#/components/schemas/Tier"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/tenants:
-    get:
-      tags: [access]
-      operationId: listTenants
-      description: Lists the tenants by name.
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
-      responses:
-        "200": {description: The tenants, content: {application/json: {schema: {$ref: "#/components/schemas/TenantPage"}}}}
-        default: {$ref: "#/components/responses/problem"}
-    post:
-      tags: [access]
-      operationId: createTenant
-      description: Creates a tenant with a token that administers it.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateTenant"}}}}
-      responses:
-        "201": {description: The tenant, content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/tenants/{tenant}/tokens:
-    parameters: [{name: tenant, in: path, required: true, schema: {type: string}}]
-    post:
-      tags: [access]
-      operationId: createTenantToken
-      description: Creates a further token that administers the tenant.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      responses:
-        "201": {description: The tenant, content: {application/json: {schema: {$ref: "#/components/schemas/Tenant"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster:
-    get:
-      tags: [cluster]
-      operationId: showCluster
-      responses:
-        "200": {description: The members of the cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/ranges:
-    get:
-      tags: [cluster]
-      operationId: listRanges
-      description: The ranges of the store and the Raft groups that own them
-      responses:
-        "200": {description: The ranges, content: {application/json: {schema: {$ref: "#/components/schemas/Ranges"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/ranges/move:
-    post:
-      tags: [cluster]
-      operationId: moveRange
-      description: |
-        Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated
-        request changes nothing. This needs the right to administer all graphs.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/MoveRange"}}}}
-      responses:
-        "200": {description: The ranges, content: {application/json: {schema: {$ref: "#/components/schemas/Ranges"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/tokens:
-    post:
-      tags: [cluster]
-      operationId: createJoinToken
-      description: |
-        Creates a token with which one node can join the cluster. Only this response contains it. This needs the right
-        to administer all graphs.
-      responses:
-        "201": {description: The token, content: {application/json: {schema: {$ref: "#/components/schemas/JoinToken"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/join:
-    post:
-      tags: [cluster]
-      operationId: joinCluster
-      description: |
-        Gives a new node its certificate. The node signs the request with a join token, whose secret it does not send.
-      security: []
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/JoinRequest"}}}}
-      responses:
-        "200": {description: What the node needs to join, content: {application/json: {schema: {$ref: "#/components/schemas/JoinAnswer"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/leader:
-    post:
-      tags: [cluster]
-      operationId: changeLeader
-      description: Makes another member the leader. This needs the right to administer all graphs.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeLeader"}}}}
-      responses:
-        "200": {description: The members of the cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/upgrade:
-    post:
-      tags: [cluster]
-      operationId: upgradeCluster
-      description: Activates the newest format. All members must run and support it. This needs the right to administer.
-      responses:
-        "200": {description: The cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/members/{node}/rotate:
-    parameters: [{name: node, in: path, required: true, description: The id of the member, schema: {type: string}}]
-    post:
-      tags: [cluster]
-      operationId: rotateMemberKey
-      description: Gives a running member a new key and certificate. This needs the right to administer.
-      responses:
-        "200": {description: The new certificate, content: {application/json: {schema: {$ref: "#/components/schemas/MemberKey"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/retention:
-    post:
-      tags: [cluster]
-      operationId: changeRetention
-      description: |
-        Sets how long old versions of tables are kept on all members. A shorter retention deletes history within minutes. This
-        needs the right to administer all graphs.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/ChangeRetention"}}}}
-      responses:
-        "200": {description: The cluster, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/members/{node}:
-    parameters: [{name: node, in: path, required: true, description: "The id of a member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}]
-    delete:
-      tags: [cluster]
-      operationId: removeMember
-      description: |
-        Removes a member permanently. It is refused if the remaining members that run are no majority. This needs the right
-        to administer all graphs.
-      responses:
-        "200": {description: The remaining members, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/cluster/members/{node}/checksum:
-    parameters: [{name: node, in: path, required: true, description: "The id of a member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}]
-    get:
-      tags: [cluster]
-      operationId: checksumMember
-      description: |
-        Reads everything that a member stores. Members with different checksums at the same timestamp do not have the same
-        data. This needs the right to administer all graphs.
+      tags: [Automation]
+      operationId: listSchedules
+      description: "Lists the schedules of a graph, ordered by name."
       parameters:
-        - {name: at, in: query, description: "The timestamp of an earlier checksum, to compare with it", schema: {type: string}}
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
       responses:
-        "200": {description: The checksum, content: {application/json: {schema: {$ref: "#/components/schemas/MemberChecksum"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schedules"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules/{name}:
+    put:
+      tags: [Automation]
+      operationId: putSchedule
+      description: "Creates or replaces a schedule. Needs the right to administer."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PutSchedule"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [Automation]
+      operationId: deleteSchedule
+      description: "Deletes a schedule. Its operations continue."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules/{name}/pause:
+    post:
+      tags: [Automation]
+      operationId: pauseSchedule
+      description: "Suspends the runs of a schedule."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/schedules/{name}/resume:
+    post:
+      tags: [Automation]
+      operationId: resumeSchedule
+      description: "Continues the runs of a schedule, and resets its count of failures."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Schedule"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/webhooks:
+    get:
+      tags: [Automation]
+      operationId: listWebhooks
+      description: "Lists the webhooks. Needs the right to administer all graphs."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Webhooks"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/webhooks/{name}:
+    put:
+      tags: [Automation]
+      operationId: putWebhook
+      description: "Creates or replaces a webhook, with a new secret. The setting `webhook-hosts` must allow its host."
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PutWebhook"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Webhook"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [Automation]
+      operationId: deleteWebhook
+      description: "Deletes a webhook. Its queued events are not sent."
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Webhook"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/webhooks/{name}/test:
+    post:
+      tags: [Automation]
+      operationId: testWebhook
+      description: "Queues the event `webhook.test`."
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string, maxLength: 64}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/sources:
+    get:
+      tags: [Source]
+      operationId: listSources
+      description: "The sources of the graphs that the token sees."
+      parameters:
+        - {name: graph, in: query, description: "Only that of this graph", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SourcePage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/sources/plan:
+    post:
+      tags: [Source]
+      operationId: planSource
+      description: "Reads the catalog or the files, and proposes a mapping and a schema. Needs the right to administer all graphs."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SourceUpstream"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SourcePlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/source:
+    get:
+      tags: [Source]
+      operationId: showSource
+      description: "The source with its freshness, last failure and mapping."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Source"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    put:
+      tags: [Source]
+      operationId: addSource
+      description: "Gives a typed graph a source, which is `stale` until its first load is merged. Needs the right to administer all graphs."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/AddSource"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Source"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Source]
+      operationId: changeSource
+      description: "`touch` needs the right to write to main, and the other actions the right to administer. A snapshot follows in the background."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeSource"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Source"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [Source]
+      operationId: removeSource
+      description: "Removes the source. The graph keeps its rows, and other writers can change them."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RemovedSource"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/storage:
+    get:
+      tags: [Storage]
+      operationId: showGraphStorage
+      description: "Measures the graph by reading all of its versions, unless that was done recently."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/retention:
+    put:
+      tags: [Storage]
+      operationId: retainGraph
+      description: "Sets how long old commits stay readable. A shorter retention makes them unreadable within minutes, permanently."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RetainGraph"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphStorage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/compact:
+    post:
+      tags: [Storage]
+      operationId: compactGraph
+      description: "Removes the versions that the retention does not keep, and rewrites the files of the graph."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/erase:
+    post:
+      tags: [Storage]
+      operationId: eraseNode
+      description: "Erases a node with its edges from every commit of every branch, and from the files of all members. The operation cannot be cancelled. Its output is the report."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/EraseNode"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/undelete:
+    post:
+      tags: [Storage]
+      operationId: undeleteGraph
+      description: "Brings a deleted graph back, by its id, or by its name if no other deleted graph had it."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/UndeleteGraph"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/deleted-graphs:
+    get:
+      tags: [Storage]
+      operationId: listDeletedGraphs
+      description: "Lists the graphs that can be undeleted. This needs the right to administer."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/DeletedGraphPage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/backup:
     post:
-      tags: [node]
+      tags: [Storage]
       operationId: backup
-      description: |
-        Backs up the store, as it is at one timestamp, into a folder on the node's machine. The node keeps running.
-        `hedgerow backup restore` creates a data directory from it. This needs the right to administer all graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateBackup"}}}}
+      description: "Backs up the store, as it is at one timestamp, into a folder on the node's machine. The node keeps running. `hedgerow backup restore` creates a data directory from it. This needs the right to administer all graphs."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateBackup"}}}}
       responses:
-        "201": {description: The backup, content: {application/json: {schema: {$ref: "#/components/schemas/Backup"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Backup"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/export:
+    get:
+      tags: [Archive]
+      operationId: export
+      description: "Exports all nodes, then all edges, as one JSON row a line. `load` accepts the same format. The header `Hedgerow-Commit` has the commit. If the export fails, the last line is {@code {\"problem\": {…}}}.\n\nParquet and CSV come as a ZIP archive with a directory for each type. Its last file is `manifest.json`, or `problem.json` if the export fails."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
+        - {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {type: string, enum: [plain, safe]}}
+        - {name: format, in: query, description: "The format of the rows", schema: {type: string, enum: [jsonl, parquet, csv], default: jsonl}}
+      responses:
+        "200": {description: Success, content: {"application/x-ndjson": {schema: {$ref: "#/components/schemas/Row"}}, "application/zip": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Archive]
+      operationId: startExport
+      description: "Starts an operation that writes a commit as Parquet or CSV to a location of the setting `export-locations`. It needs the right to administer. Its output has `to`, `commit` and `rows`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/StartExport"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/hibernate:
+    post:
+      tags: [Archive]
+      operationId: hibernateGraph
+      description: "Keeps the rows of the graph in the archive location, until the next request for them."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/wake:
+    post:
+      tags: [Archive]
+      operationId: wakeGraph
+      description: "Wakes a hibernated graph. After 20 seconds it fails with `not_ready`, and the graph continues to wake."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/backup:
+    post:
+      tags: [Archive]
+      operationId: backUpGraph
+      description: "Backs the graph up to the archive location, incrementally."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/backups:
+    post:
+      tags: [Archive]
+      operationId: backUpCell
+      description: "Backs the cell of this node up to the archive location now, incrementally."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    get:
+      tags: [Archive]
+      operationId: listBackups
+      description: "The archived backups of the graphs that have had a name, or else those of this node's cell."
+      parameters:
+        - {name: graph, in: query, description: "A name", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/restores:
+    post:
+      tags: [Archive]
+      operationId: restoreBackup
+      description: "Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/RestoreBackup"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells:
+    get:
+      tags: [Fleet]
+      operationId: listCells
+      description: "Lists the cells of the fleet. Only the tenant `default` operates it."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cells"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Fleet]
+      operationId: createCell
+      description: "Adds a cell. For one that has no node yet, it replaces the token."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateCell"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}:
+    delete:
+      tags: [Fleet]
+      operationId: removeCell
+      description: "Removes a cell permanently. It fails with `wrong_state` while the cell has graphs."
+      parameters:
+        - {name: cell, in: path, required: true, schema: {type: string}}
+        - {name: lost, in: query, description: "Gives up the graphs of a silent cell", schema: {type: boolean, default: false}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/cordon:
+    post:
+      tags: [Fleet]
+      operationId: cordonCell
+      description: "The cell serves its graphs, and gets no new ones."
+      parameters:
+        - {name: cell, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/uncordon:
+    post:
+      tags: [Fleet]
+      operationId: uncordonCell
+      description: "The cell gets new graphs again."
+      parameters:
+        - {name: cell, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/drain:
+    post:
+      tags: [Fleet]
+      operationId: drainCell
+      description: "Cordons a cell and moves its graphs to the others of its tier. It fails with `no_capacity` unless all fit."
+      parameters:
+        - {name: cell, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/graphs:
+    get:
+      tags: [Fleet]
+      operationId: listCellGraphs
+      description: "Lists the graphs of all tenants in a cell by id, with the deleted and the arriving ones."
+      parameters:
+        - {name: cell, in: path, required: true, schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/PlacementPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/plan:
+    get:
+      tags: [Fleet]
+      operationId: planMoves
+      description: "Says what a rebalance would move, or the drain of a cell."
+      parameters:
+        - {name: drain, in: query, description: "The name of a cell", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/FleetPlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/rebalance:
+    post:
+      tags: [Fleet]
+      operationId: rebalanceFleet
+      description: "Moves graphs until the cells of each tier have a similar load."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/fleet/reconcile:
+    post:
+      tags: [Fleet]
+      operationId: reconcileFleet
+      description: "Compares registry, cells and volumes. The output of the operation has the `findings`."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Reconcile"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tiers:
+    get:
+      tags: [Fleet]
+      operationId: listTiers
+      description: "Lists the tiers that a new graph can ask for."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Tiers"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tiers/{tier}:
+    put:
+      tags: [Fleet]
+      operationId: putTier
+      description: "Creates a tier, or replaces all its limits."
+      parameters:
+        - {name: tier, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/PutTier"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Tier"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/placements/{graph}:
+    get:
+      tags: [Fleet]
+      operationId: showPlacement
+      description: "Shows the cell of a graph."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Placement"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/allocations/{name}:
+    get:
+      tags: [Fleet]
+      operationId: explainPlacement
+      description: "Says which cell would get a new graph of this name, and why the others would not."
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: tier, in: query, schema: {type: string}}
+        - {name: zone, in: query, schema: {type: string}}
+        - {name: cell, in: query, schema: {type: string}}
+        - {name: parent, in: query, schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/PlacementExplanation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/moves:
+    post:
+      tags: [Fleet]
+      operationId: moveGraph
+      description: "Moves a graph with its history and subgraphs to another cell. Requests continue. Only for the operator."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/moves/plan:
+    post:
+      tags: [Fleet]
+      operationId: planMove
+      description: "Checks a move. Changes nothing."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MoveGraph"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MovePlan"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/instances:
+    get:
+      tags: [Fleet]
+      operationId: listInstances
+      description: "Lists the instances, ordered by id."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/InstancePage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/volumes:
+    get:
+      tags: [Fleet]
+      operationId: listVolumes
+      description: "Lists the volumes, ordered by id."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/VolumePage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/provider:
+    get:
+      tags: [Fleet]
+      operationId: showProvider
+      description: "Asks the provider for its instances, volumes and snapshots. It needs no answer of their cells."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Provider"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/provider/operations:
+    post:
+      tags: [Fleet]
+      operationId: startProviderTask
+      description: "Replaces an instance, or creates, grows or snapshots a volume. This needs the right to administer the fleet."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ProviderTask"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster:
+    get:
+      tags: [Cluster]
+      operationId: showCluster
+      description: "Shows the members of the cluster."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/ranges:
+    get:
+      tags: [Cluster]
+      operationId: listRanges
+      description: "The ranges of the store and the Raft groups that own them."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Ranges"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/ranges/move:
+    post:
+      tags: [Cluster]
+      operationId: moveRange
+      description: "Splits a table from its range, and gives it to a Raft group. Reads and writes continue. A repeated request changes nothing. This needs the right to administer all graphs."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/MoveRange"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Ranges"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/tokens:
+    post:
+      tags: [Cluster]
+      operationId: createJoinToken
+      description: "Creates a token with which one node can join the cluster. Only this response contains it. This needs the right to administer all graphs."
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/JoinToken"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/join:
+    post:
+      tags: [Cluster]
+      operationId: joinCluster
+      description: "Gives a new node its certificate. The node signs the request with a join token, whose secret it does not send."
+      security: []
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/JoinRequest"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/JoinAnswer"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/leader:
+    post:
+      tags: [Cluster]
+      operationId: changeLeader
+      description: "Makes another member the leader. This needs the right to administer all graphs."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeLeader"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/upgrade:
+    post:
+      tags: [Cluster]
+      operationId: upgradeCluster
+      description: "Activates the newest format. All members must run and support it. This needs the right to administer."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/members/{node}/rotate:
+    post:
+      tags: [Cluster]
+      operationId: rotateMemberKey
+      description: "Gives a running member a new key and certificate. This needs the right to administer."
+      parameters:
+        - {name: node, in: path, required: true, description: "The id of the member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemberKey"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/retention:
+    post:
+      tags: [Cluster]
+      operationId: changeRetention
+      description: "Sets how long old versions of tables are kept on all members. A shorter retention deletes history within minutes. This needs the right to administer all graphs."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeRetention"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/members/{node}:
+    delete:
+      tags: [Cluster]
+      operationId: removeMember
+      description: "Removes a member permanently. It is refused if the remaining members that run are no majority. This needs the right to administer all graphs."
+      parameters:
+        - {name: node, in: path, required: true, description: "The id of the member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/cluster/members/{node}/checksum:
+    get:
+      tags: [Cluster]
+      operationId: checksumMember
+      description: "Reads everything that a member stores. Members with different checksums at the same timestamp do not have the same data. This needs the right to administer all graphs."
+      parameters:
+        - {name: node, in: path, required: true, description: "The id of a member", schema: {type: string, pattern: "^in_[0-9a-z]{26}$"}}
+        - {name: at, in: query, description: "The timestamp of an earlier checksum, to compare with it", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/MemberChecksum"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants:
+    get:
+      tags: [Access]
+      operationId: listTenants
+      description: "Lists the tenants by name."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/TenantPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Access]
+      operationId: createTenant
+      description: "Creates a tenant with a token that administers it."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateTenant"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Tenant"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants/{tenant}/tokens:
+    post:
+      tags: [Access]
+      operationId: createTenantToken
+      description: "Creates a further token that administers the tenant."
+      parameters:
+        - {name: tenant, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Tenant"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/tokens:
     get:
-      tags: [access]
+      tags: [Access]
       operationId: listTokens
-      description: |
-        Lists the tenant's tokens, oldest first, without their secrets. This needs the right to administer all graphs.
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      description: "Lists the tenant's tokens, oldest first, without their secrets. This needs the right to administer all graphs."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The tokens, content: {application/json: {schema: {$ref: "#/components/schemas/TokenPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/TokenPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
-      tags: [access]
+      tags: [Access]
       operationId: createToken
-      description: |
-        Creates a token for the caller's tenant. Only this response contains the secret, in `token`. A repeated
-        request with the same Idempotency-Key gets the response without it. This needs the right to administer all
-        graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateToken"}}}}
+      description: "Creates a token for the caller's tenant. Only this response contains the secret, in `token`. A repeated request with the same Idempotency-Key gets the response without it. This needs the right to administer all graphs."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateToken"}}}}
       responses:
-        "201": {description: The token, content: {application/json: {schema: {$ref: "#/components/schemas/Token"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Token"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/tokens/self:
     get:
-      tags: [access]
+      tags: [Access]
       operationId: showOwnToken
-      description: Shows the caller and its permissions.
+      description: "Shows the caller and its permissions."
       responses:
-        "200": {description: The caller, content: {application/json: {schema: {$ref: "#/components/schemas/Self"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Self"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/tokens/{token}:
-    parameters: [{name: token, in: path, required: true, description: "The id of a token, not its secret", schema: {type: string, pattern: "^to_[0-9a-z]{26}$"}}]
     delete:
-      tags: [access]
+      tags: [Access]
       operationId: revokeToken
-      description: Revokes a token. The next request with it is refused.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Revokes a token. The next request with it is refused."
+      parameters:
+        - {name: token, in: path, required: true, description: "The id of a token, not its secret", schema: {type: string, pattern: "^to_[0-9a-z]{26}$"}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "200": {description: "The revoked token", content: {application/json: {schema: {$ref: "#/components/schemas/RevokedToken"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RevokedToken"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/session:
     post:
-      tags: [access]
+      tags: [Access]
       operationId: beginSession
+      description: "Signs a browser in with an access token, or with the one-time code of the link that `hedgerow up` prints. The response sets a cookie that stands for the token, for at most a week. It ends when the token is revoked. A write with the cookie needs `Sec-Fetch-Site: same-origin`."
       security: []
-      description: |
-        Signs a browser in with an access token, or with the one-time code of the link that `hedgerow up` prints. The
-        response sets a cookie that stands for the token, for at most a week. It ends when the token is revoked. A write
-        with the cookie needs `Sec-Fetch-Site: same-origin`.
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/SignIn"}}}}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SignIn"}}}}
       responses:
-        "201": {description: "The session", content: {application/json: {schema: {$ref: "#/components/schemas/Session"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Session"}}}}
         default: {$ref: "#/components/responses/problem"}
     delete:
-      tags: [access]
+      tags: [Access]
       operationId: endSession
+      description: "Signs the browser out. Its cookie is not valid from now on."
       security: []
-      description: Signs the browser out. Its cookie is not valid from now on.
       responses:
-        "200": {description: "The end of the session", content: {application/json: {schema: {$ref: "#/components/schemas/Session"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Session"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tables/{action}:
+    post:
+      tags: [Table]
+      operationId: useTables
+      description: "Executes an operation of the DynamoDB API with its JSON. Reads need the right to read, writes of items the right to write, and all other operations the right to administer. The token must see all graphs, because tables belong to no graph. An error of DynamoDB becomes a problem with the name of the error in `error`. A repeated request with the same Idempotency-Key gets the first response, or `outcome_unknown`."
+      parameters:
+        - {name: action, in: path, required: true, description: "An operation of the DynamoDB API, such as `GetItem`", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {type: object}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {type: object}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/keys:
     get:
-      tags: [access]
+      tags: [Table]
       operationId: listKeys
-      description: |
-        Lists the access keys for the DynamoDB API, oldest first, without their secrets. This needs the right to
-        administer all graphs.
-      parameters: [{$ref: "#/components/parameters/limit"}, {$ref: "#/components/parameters/after"}]
+      description: "Lists the access keys for the DynamoDB API, oldest first, without their secrets. This needs the right to administer all graphs."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
-        "200": {description: The keys, content: {application/json: {schema: {$ref: "#/components/schemas/KeyPage"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/KeyPage"}}}}
         default: {$ref: "#/components/responses/problem"}
     post:
-      tags: [access]
+      tags: [Table]
       operationId: createKey
-      description: |
-        Creates an access key for the DynamoDB API. Only this response contains the secret. A repeated request with
-        the same Idempotency-Key gets the response without it. Tables belong to the node, not to a tenant. This needs
-        the right to administer all graphs.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/CreateKey"}}}}
+      description: "Creates an access key for the DynamoDB API. Only this response contains the secret. A repeated request with the same Idempotency-Key gets the response without it. Tables belong to the node, not to a tenant. This needs the right to administer all graphs."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateKey"}}}}
       responses:
-        "201": {description: The key, content: {application/json: {schema: {$ref: "#/components/schemas/AccessKey"}}}}
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/AccessKey"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/keys/{key}:
-    parameters: [{name: key, in: path, required: true, description: "The id of a key", schema: {type: string, pattern: "^AK[0-9A-Z]{26}$"}}]
     delete:
-      tags: [access]
+      tags: [Table]
       operationId: revokeKey
-      description: Revokes an access key. The next request with it is refused.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
+      description: "Revokes an access key. The next request with it is refused."
+      parameters:
+        - {name: key, in: path, required: true, description: "The id of a key", schema: {type: string, pattern: "^AK[0-9A-Z]{26}$"}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
-        "200": {description: "The revoked key", content: {application/json: {schema: {$ref: "#/components/schemas/RevokedKey"}}}}
-        default: {$ref: "#/components/responses/problem"}
-  /v1/tables/{action}:
-    parameters: [{name: action, in: path, required: true, description: "An operation of the DynamoDB API, such as `GetItem`", schema: {type: string}}]
-    post:
-      tags: [tables]
-      operationId: useTables
-      description: |
-        Executes an operation of the DynamoDB API with its JSON. Reads need the right to read, writes of items the
-        right to write, and all other operations the right to administer. The token must see all graphs, because
-        tables belong to no graph. An error of DynamoDB becomes a problem with the name of the error in `error`. A
-        repeated request with the same Idempotency-Key gets the first response, or `outcome_unknown`.
-      parameters: [{$ref: "#/components/parameters/idempotencyKey"}]
-      requestBody: {required: true, content: {application/json: {schema: {type: object}}}}
-      responses:
-        "200": {description: "The response of DynamoDB", content: {application/json: {schema: {type: object}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RevokedKey"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/version:
     get:
-      tags: [node]
+      tags: [Node]
       operationId: version
+      description: "Shows the versions of the node and its parts."
       security: []
       responses:
-        "200": {description: "The versions of the node and its parts", content: {application/json: {schema: {$ref: "#/components/schemas/Version"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Version"}}}}
         default: {$ref: "#/components/responses/problem"}
   /healthz:
     get:
-      tags: [node]
+      tags: [Node]
       operationId: health
+      description: "Succeeds while the process is running."
       security: []
       responses:
-        "200": {description: "The process is running", content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Health"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /readyz:
     get:
-      tags: [node]
+      tags: [Node]
       operationId: readiness
+      description: "Succeeds while the node accepts requests."
       security: []
       responses:
-        "200": {description: "The node accepts requests", content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}}
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Health"}}}}
         default: {$ref: "#/components/responses/problem"}
   /metrics:
     get:
-      tags: [node]
+      tags: [Node]
       operationId: metrics
+      description: "Metrics in the text format of Prometheus."
       security: []
       responses:
-        "200": {description: "Metrics in the text format of Prometheus", content: {text/plain: {schema: {type: string}}}}
+        "200": {description: Success, content: {"text/plain": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /openapi.yaml:
     get:
-      tags: [node]
+      tags: [Node]
       operationId: openapi
+      description: "The OpenAPI document of all endpoints."
       security: []
       responses:
-        "200": {description: This document, content: {application/yaml: {schema: {type: string}}}}
+        "200": {description: Success, content: {"application/yaml": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /assets/{version}/{file}:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleFile
+      description: "A script, style, font or example, of the version that the page names."
       security: []
       parameters:
-        - {name: version, in: path, required: true, description: "The version that the page of the console names", schema: {type: string}}
+        - {name: version, in: path, required: true, schema: {type: string}}
         - {name: file, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {description: "A script, style, font or example of the console", content: {text/css: {schema: {type: string}}, text/javascript: {schema: {type: string}}, text/csv: {schema: {type: string}}, text/plain: {schema: {type: string}}, font/woff2: {schema: {type: string}}}}
+        "200": {description: Success, content: {"text/css": {schema: {type: string}}, "text/javascript": {schema: {type: string}}, "text/csv": {schema: {type: string}}, "text/plain": {schema: {type: string}}, "font/woff2": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
         default: {$ref: "#/components/responses/problem"}
   /:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: console
       security: []
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /operations:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleOperations
       security: []
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /operations/{name}:
-    parameters: [{$ref: "#/components/parameters/name"}]
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleOperation
       security: []
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /queries:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleQueries
       security: []
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /fleet:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleFleet
       security: []
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /tables:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleTables
       security: []
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /tables/{name}:
-    parameters: [{$ref: "#/components/parameters/name"}]
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleTable
       security: []
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /access:
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleAccess
       security: []
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /g/{name}:
-    parameters: [{$ref: "#/components/parameters/name"}]
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleGraph
       security: []
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /g/{name}/{view}:
-    parameters: [{$ref: "#/components/parameters/name"}, {$ref: "#/components/parameters/view"}]
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleView
       security: []
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: view, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /g/{name}/{view}/{type}:
-    parameters: [{$ref: "#/components/parameters/name"}, {$ref: "#/components/parameters/view"}, {$ref: "#/components/parameters/consoleType"}]
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleItem
       security: []
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: view, in: path, required: true, schema: {type: string}}
+        - {name: type, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /g/{name}/{view}/{type}/{key}:
-    parameters: [{$ref: "#/components/parameters/name"}, {$ref: "#/components/parameters/view"}, {$ref: "#/components/parameters/consoleType"}, {$ref: "#/components/parameters/consoleKey"}]
     get:
-      tags: [node]
+      tags: [Console]
       operationId: consoleNode
       security: []
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: view, in: path, required: true, schema: {type: string}}
+        - {name: type, in: path, required: true, schema: {type: string}}
+        - {name: key, in: path, required: true, schema: {type: string}}
       responses:
-        "200": {$ref: "#/components/responses/console"}
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
 
 components:
   securitySchemes:
-    token: {type: http, scheme: bearer, description: The administrator's token is in the file `token` of the data folder.}
+    token: {type: http, scheme: bearer, description: The administrator's token is in the file `token` of the data directory.}
   parameters:
-    graph: {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
-    name: {name: name, in: path, required: true, description: "The name of a graph or table, or the id of an operation", schema: {type: string}}
-    view: {name: view, in: path, required: true, description: "A view of the console", schema: {type: string, examples: [query]}}
-    consoleType: {name: type, in: path, required: true, schema: {type: string}}
-    consoleKey: {name: key, in: path, required: true, schema: {type: string}}
-    branch: {name: branch, in: path, required: true, schema: {type: string}}
-    operation: {name: operation, in: path, required: true, description: "The id of an operation", schema: {type: string, pattern: "^op_[0-9a-z]{26}$"}}
-    at: {name: at, in: query, description: "A view: a branch, a commit or a time. Default: `main`.", schema: {type: string}}
-    "on": {name: "on", in: query, description: "A branch. Default: `main`.", schema: {type: string}}
-    limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
-    after: {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
-    numbers: {name: numbers, in: query, description: "`safe` writes integers above 2^53 as strings", schema: {enum: [plain, safe]}}
-    importGraph: {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
-    import: {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
-    idempotencyKey: {name: Idempotency-Key, in: header, description: "1 to 128 characters that the client chooses, different for each write", schema: {type: string, minLength: 1, maxLength: 128}}
-    lockToken: {name: X-Materialization-Lock-Token, in: header, description: "The token of a materialization lock that the caller holds", schema: {type: string}}
+    idempotencyKey: {name: Idempotency-Key, in: header, description: "Chosen by the client, different for each write", schema: {type: string, minLength: 1, maxLength: 128}}
   responses:
-    console: {description: "The console. All of its views are one page.", content: {text/html: {schema: {type: string}}}}
-    problem: {description: "The error", content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
+    problem: {description: The error, content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}}
   schemas:
-    # Generated from the records in node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
     AccessKey:
       description: "An access key for the DynamoDB API."
       type: object
@@ -2794,6 +2715,21 @@ components:
       properties:
         keys: {type: array, items: {$ref: "#/components/schemas/AccessKey"}}
         next: {type: string}
+    LoadForm:
+      description: "The fields of a form for `LOAD`."
+      type: object
+      required: [file]
+      properties:
+        "on": {type: string}
+        message: {type: string}
+        mode: {type: string, enum: [merge, replace, insert, sync], default: merge}
+        preview: {type: boolean, description: "Previews the load. Nothing is written."}
+        nulls: {type: string, description: "Words for null in CSV files, separated by commas. An empty field is always null."}
+        node: {type: array, items: {type: string}, description: "Such as `Airport=airports.csv`"}
+        edge: {type: array, items: {type: string}, description: "Such as `Route=flights.csv:from=origin,to=destination,flights=count`"}
+        rows: {type: array, items: {type: string}, description: "The names of JSONL files"}
+        file: {type: array, items: {type: string, contentMediaType: "application/octet-stream"}}
+      additionalProperties: false
     LoadImport:
       description: "A request to load the last proposal."
       type: object

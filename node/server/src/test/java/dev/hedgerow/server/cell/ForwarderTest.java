@@ -7,6 +7,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.Endpoints;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.ReleaseEndpoints;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cells.Router;
@@ -14,10 +22,11 @@ import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.LocalRequests;
-import dev.hedgerow.server.http.Problems;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.route.Problems;
+import dev.hedgerow.server.route.Reply;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.Principal;
 import dev.hedgerow.simulationruntime.MemoryDisk;
@@ -97,11 +106,17 @@ class ForwarderTest {
         return new Forwarder(membership.link(), client, new SimpleMeterRegistry());
     }
 
+    private static <Q> HttpCall call(Endpoint<Q, ?> endpoint, Q request) {
+        return new LocalRequests(List.of(HttpRoute.of(endpoint, Reply::ok)))
+                .call(endpoint, request, Map.of());
+    }
+
     private Reply write(HttpHandler first) throws IOException {
         var visit =
                 new Visit(
-                        Route.post("/query", Reply::ok),
-                        new LocalRequests(List.of()).get("/query", Map.of(), Map.of(), Map.of()),
+                        ReleaseEndpoints.WARM,
+                        Reply::ok,
+                        call(ReleaseEndpoints.WARM, new OfGraph("g")),
                         caller("app"),
                         "secret",
                         0);
@@ -171,34 +186,21 @@ class ForwarderTest {
             String path, boolean readOnly, AccessLevel right, int repeats) throws IOException {
         Forwarder forwarder = forwarder(HttpExchange::close);
         var caller = new Principal("app", "app", "app", "default", right, Principal.Scope.TENANT);
-        var route = Route.post("/v1/graphs/{graph}" + path, Reply::ok);
-        var requests =
-                new LocalRequests(
-                        List.of(
-                                Route.post(
-                                        "/any",
-                                        call -> {
-                                            forwarder.forward(
-                                                    new Visit(route, call, caller, "secret", 0),
-                                                    new Router.Hop(Cell.CONTROL, Optional.empty()));
-                                            return Reply.ok(Map.of());
-                                        })));
+        Endpoint<?, ?> endpoint =
+                Endpoints.all().stream()
+                        .filter(each -> each.toString().equals("POST /v1/graphs/{graph}" + path))
+                        .findFirst()
+                        .orElseThrow();
+        var query = Query.builder("RETURN 1").readOnly(readOnly).build();
+        HttpCall call = call(QueryEndpoints.QUERY, new QueryInGraph("g", ValueForm.PLAIN, query));
 
         var failure =
                 catchThrowableOfType(
                         HedgerowException.class,
                         () ->
-                                requests.send(
-                                        new LocalRequests.LocalRequest(
-                                                "POST",
-                                                "/any",
-                                                Map.of(),
-                                                Optional.of(
-                                                        Map.of(
-                                                                "cypher",
-                                                                "RETURN 1",
-                                                                "readOnly",
-                                                                readOnly)))));
+                                forwarder.forward(
+                                        new Visit(endpoint, Reply::ok, call, caller, "secret", 0),
+                                        new Router.Hop(Cell.CONTROL, Optional.empty())));
 
         assertThat(served).hasValue(repeats);
         assertThat(Optional.ofNullable(failure).map(HedgerowException::failure))

@@ -7,6 +7,10 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.route.EventSink;
+import dev.hedgerow.server.route.Form;
+import dev.hedgerow.server.route.LineSink;
+import dev.hedgerow.server.route.Reply;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,14 +65,15 @@ class HttpServerLoadTest {
         var routes =
                 new Routes(
                         List.of(
-                                Route.probe("/healthz", _ -> Reply.ok(Map.of("status", "alive"))),
-                                Route.get("/things", _ -> Reply.ok(List.of(1, 2))),
-                                Route.get("/lines", _ -> Reply.lines(this::endless)),
-                                Route.get("/work", _ -> Reply.lines(this::work)),
-                                Route.get("/large", HttpServerLoadTest::large),
-                                Route.post("/forms", HttpServerLoadTest::form),
-                                Route.get("/events", _ -> Reply.events(this::beat)),
-                                Route.post(
+                                HttpRoute.probe(
+                                        "/healthz", _ -> Reply.ok(Map.of("status", "alive"))),
+                                HttpRoute.get("/things", _ -> Reply.ok(List.of(1, 2))),
+                                HttpRoute.get("/lines", _ -> Reply.lines(this::endless)),
+                                HttpRoute.get("/work", _ -> Reply.lines(this::work)),
+                                HttpRoute.get("/large", HttpServerLoadTest::large),
+                                HttpRoute.post("/forms", HttpServerLoadTest::form),
+                                HttpRoute.get("/events", _ -> Reply.events(this::beat)),
+                                HttpRoute.post(
                                         "/things",
                                         call -> {
                                             call.chargeTo(quota, "to_1");
@@ -85,11 +90,12 @@ class HttpServerLoadTest {
         return new Limits.Timeouts(idle, transfer, Duration.ofMillis(100));
     }
 
-    private static Reply large(Call call) {
-        return Reply.text("text/plain", "x".repeat(call.intParameter("length", 0, 1 << 20, 0)));
+    private static Reply large(HttpCall call) {
+        return Reply.text(
+                "text/plain", "x".repeat(call.query("length").map(Integer::parseInt).orElse(0)));
     }
 
-    private static Reply form(Call call) {
+    private static Reply form(HttpCall call) {
         try (Form form = call.form("file")) {
             return Reply.ok(form.names());
         }

@@ -7,6 +7,10 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.server.route.EventSink;
+import dev.hedgerow.server.route.Form;
+import dev.hedgerow.server.route.LineSink;
+import dev.hedgerow.server.route.Reply;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -65,18 +69,19 @@ class HttpServerTest {
         var routes =
                 new Routes(
                         List.of(
-                                Route.get("/things/{thing}", this::show),
-                                Route.get(
+                                HttpRoute.get("/things/{thing}", this::show),
+                                HttpRoute.get(
                                         "/things",
                                         call ->
                                                 Reply.ok(
                                                         call.allowQueryParameters("a").query("a"))),
-                                Route.post("/things", call -> Reply.ok(call.body(Thing.class))),
-                                Route.post("/forms", HttpServerTest::form),
-                                Route.get("/lines", call -> Reply.lines(this::endless)),
-                                Route.get("/broken", call -> Reply.lines(HttpServerTest::broken)),
-                                Route.get("/events", call -> Reply.events(this::beating)),
-                                Route.get("/wait", this::await)));
+                                HttpRoute.post("/things", call -> Reply.ok(call.body(Thing.class))),
+                                HttpRoute.post("/forms", HttpServerTest::form),
+                                HttpRoute.get("/lines", call -> Reply.lines(this::endless)),
+                                HttpRoute.get(
+                                        "/broken", call -> Reply.lines(HttpServerTest::broken)),
+                                HttpRoute.get("/events", call -> Reply.events(this::beating)),
+                                HttpRoute.get("/wait", this::await)));
         InetAddress loopback = InetAddress.getLoopbackAddress();
         var address = new InetSocketAddress(loopback, 0);
         var settings = new HttpServer.Settings(address, folder, HttpServer.loopbackHosts(), limits);
@@ -89,7 +94,7 @@ class HttpServerTest {
         httpServer.close();
     }
 
-    private Reply show(Call call) {
+    private Reply show(HttpCall call) {
         return switch (call.parameter("thing")) {
             case "refused" ->
                     throw HedgerowException.refused(
@@ -100,7 +105,7 @@ class HttpServerTest {
         };
     }
 
-    private static Reply form(Call call) {
+    private static Reply form(HttpCall call) {
         try (Form form = call.form("file")) {
             Map<String, Object> told = new LinkedHashMap<>();
             told.put("node", form.fields("node"));
@@ -146,7 +151,7 @@ class HttpServerTest {
         }
     }
 
-    private Reply await(Call call) {
+    private Reply await(HttpCall call) {
         entered.countDown();
         await(released);
         return Reply.ok(Map.of("waited", true));

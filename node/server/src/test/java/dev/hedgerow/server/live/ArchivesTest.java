@@ -16,7 +16,7 @@ import dev.hedgerow.harness.SeaweedFs;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.RestoredDataFolder;
@@ -117,7 +117,7 @@ final class ArchivesTest {
     void everyRouteWorksOnAHibernatedGraph() throws IOException {
         try (var server = new LiveServer(folder)) {
             GraphTour tour = tour(server);
-            for (Route route : tour.routes()) {
+            for (HttpRoute route : tour.routes()) {
                 hibernate(server);
                 tour.ask(route);
             }

@@ -5,18 +5,25 @@ import static dev.hedgerow.server.live.BoltDrivers.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.hedgerow.api.Comparison;
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
+import dev.hedgerow.api.StoredQueryEndpoints;
+import dev.hedgerow.api.StoredQueryEndpoints.CompareRequest;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.LineSink;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.LocalRequests;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.route.LineSink;
+import dev.hedgerow.server.route.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -661,8 +668,10 @@ final class BoltTest {
         String read = "MATCH (a:A) RETURN a.name";
         List<Reply.Lines> streams =
                 List.of(
-                        unsent("/query", Map.of("cypher", read)),
-                        unsent("/compare", Map.of("cypher", read, "to", Map.of("view", "main"))));
+                        unsent(
+                                QueryEndpoints.QUERY,
+                                new QueryInGraph(graph, ValueForm.PLAIN, Query.of(read))),
+                        unsent(StoredQueryEndpoints.COMPARE, comparison(read)));
         try (BoltSocket snapshot = begun(server.token(), "MATCH (n:None) RETURN n");
                 BoltSocket unread = pulled(read, 0);
                 BoltSocket partly = pulled(read, 1);
@@ -691,29 +700,31 @@ final class BoltTest {
         }
     }
 
+    private CompareRequest comparison(String cypher) {
+        var none = Optional.<String>empty();
+        return new CompareRequest(
+                graph,
+                none,
+                new Comparison.Compare(
+                        Optional.empty(),
+                        Optional.of(cypher),
+                        Optional.empty(),
+                        none,
+                        Comparison.CompareTarget.of("main"),
+                        Optional.empty()));
+    }
+
     /** A streamed response of REST before its first line. */
-    private Reply.Lines unsent(String route, Map<String, Object> body) {
-        var replies = new ArrayList<Reply>();
-        List<Route> holding =
+    private <Q> Reply.Lines unsent(Endpoint<Q, ?> endpoint, Q request) {
+        var headers = Map.of("authorization", "Bearer " + server.token(), "accept", Endpoint.LINES);
+        HttpRoute route =
                 server.routes().stream()
-                        .map(each ->
-                                each.with(call -> {
-                                    replies.add(each.handler().handle(call));
-                                    return Reply.ok(Map.of());
-                                }))
-                        .toList();
-        var headers =
-                Map.of(
-                        "authorization",
-                        "Bearer " + server.token(),
-                        "accept",
-                        "application/x-ndjson");
-        var _ =
-                new LocalRequests(holding)
-                        .send(
-                                new LocalRequests.LocalRequest(
-                                        "POST", path + route, headers, Optional.of(body)));
-        return (Reply.Lines) replies.getFirst();
+                        .filter(each -> each.path().equals(endpoint.path()))
+                        .findFirst()
+                        .orElseThrow();
+        return (Reply.Lines)
+                route.handler()
+                        .handle(new LocalRequests(List.of(route)).call(endpoint, request, headers));
     }
 
     private static final class NoLines implements LineSink {

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +64,7 @@ final class GraphTour {
     }
 
     /** All but those that end the graph, its name or a part of it. */
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return server.routes().stream()
                 .filter(route ->
                         route.path().startsWith("/v1/graphs/{graph}")
@@ -76,7 +76,7 @@ final class GraphTour {
     /**
      * With an idempotency key for each route that writes. Waits for the operations that it starts.
      */
-    Answer ask(Route route) {
+    Answer ask(HttpRoute route) {
         String name = route.method() + " " + route.path();
         String path =
                 route.path()

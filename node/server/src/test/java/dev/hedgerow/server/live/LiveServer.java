@@ -9,8 +9,8 @@ import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.cell.Gateway;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.HttpServer;
-import dev.hedgerow.server.http.Route;
 import dev.hedgerow.server.http.Routes;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.mcp.McpRoute;
@@ -82,7 +82,7 @@ final class LiveServer implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Environment environment = Environment.system();
     private final Path data;
-    private final List<Route> routes;
+    private final List<HttpRoute> routes;
     private final HttpServer httpServer;
     private final Node node;
     private final String token;
@@ -320,7 +320,7 @@ final class LiveServer implements AutoCloseable {
         return data.resolveSibling("allowed");
     }
 
-    List<Route> routes() {
+    List<HttpRoute> routes() {
         return List.copyOf(routes);
     }
 

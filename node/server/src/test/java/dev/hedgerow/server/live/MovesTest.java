@@ -15,7 +15,7 @@ import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Task;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.service.move.GraphCargo;
@@ -87,7 +87,7 @@ final class MovesTest {
     void everythingThatAnyRouteWritesMovesWithTheGraph() throws IOException {
         Answer made = ok(fleet.create("shop", Map.of("cell", "east")));
         var tour = new GraphTour(control);
-        var answers = new LinkedHashMap<Route, Answer>();
+        var answers = new LinkedHashMap<HttpRoute, Answer>();
         tour.routes().forEach(route -> answers.put(route, tour.ask(route)));
         done(control, control.delete("/v1/graphs/forked?purge=true"));
         ok(

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpRoute;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ class OpenapiLiveTest {
 
     @Test
     void documentHasTheQueryParametersAndNoOthers() {
-        for (Route route : server.routes()) {
+        for (HttpRoute route : server.routes()) {
             boolean ofTheApi = route.path().startsWith("/v1/") && !route.path().endsWith("version");
             if (ofTheApi) {
                 String path = route.path().replaceAll("\\{[a-z]+}", "x") + "?bogus=1";
@@ -95,7 +95,7 @@ class OpenapiLiveTest {
 
     @Test
     void everyWriteIsDescribedWithItsIdempotencyKey() {
-        for (Route route : server.routes()) {
+        for (HttpRoute route : server.routes()) {
             boolean write =
                     route.path().matches(".*/(query|run)")
                             || !(route.method().equals("GET")
@@ -107,7 +107,7 @@ class OpenapiLiveTest {
         }
     }
 
-    private Set<String> parameters(Route route, String in) {
+    private Set<String> parameters(HttpRoute route, String in) {
         Set<String> names = new TreeSet<>();
         JsonNode path = document.get("paths").get(route.path());
         JsonNode operation = path.get(route.method().toLowerCase(Locale.ROOT));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.bolt.BoltLimits;
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -370,7 +370,7 @@ class StoredQueryTest {
                         "GET /v1/graphs/{graph}/queries",
                         "POST /v1/graphs/{graph}/queries/{name}/run");
         int refused = 0;
-        for (Route route : server.routes()) {
+        for (HttpRoute route : server.routes()) {
             String key = route.method() + " " + route.path();
             String path =
                     route.path()

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.server.http.Route;
+import dev.hedgerow.server.http.HttpRoute;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -59,7 +59,7 @@ class TokenScopeTest {
         return made.text("token");
     }
 
-    private LiveServer.Answer asked(String token, Route route, String graph) {
+    private LiveServer.Answer asked(String token, HttpRoute route, String graph) {
         String path =
                 route.path()
                         .replace("{graph}", graph)
@@ -93,7 +93,7 @@ class TokenScopeTest {
     @Test
     void X1_noRouteOfAnotherGraphAnswersNeitherByNameNorById() {
         int looked = 0;
-        for (Route route : server.routes()) {
+        for (HttpRoute route : server.routes()) {
             if (route.path().contains("{graph}")) {
                 for (String graph : List.of("secret", secretGraph)) {
                     var answer = asked(agent, route, graph);
@@ -116,7 +116,7 @@ class TokenScopeTest {
 
     @Test
     void X1_noOtherRouteTellsOfAnotherGraph() {
-        for (Route route : server.routes()) {
+        for (HttpRoute route : server.routes()) {
             boolean lists =
                     route.method().equals("GET")
                             && !route.path().contains("{graph}")
@@ -184,7 +184,7 @@ class TokenScopeTest {
     @Test
     void tokenForReadingChangesNothing() {
         String reader = token(Map.of("name", "reader"));
-        for (Route route : server.routes()) {
+        for (HttpRoute route : server.routes()) {
             boolean writes =
                     !route.method().equals("GET") && !ReadOnly.ROUTES.contains(route.path());
             if (writes) {

@@ -2,6 +2,10 @@ package dev.hedgerow.server.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.ConsoleEndpoints;
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.Endpoints;
+import dev.hedgerow.api.RequestFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,23 +59,18 @@ class OpenapiTest {
     }
 
     @Test
-    void everyBraceOfAPathIsDescribed() {
-        for (var path : document.get("paths").properties()) {
-            Set<String> described = new TreeSet<>();
-            JsonNode own = path.getValue();
-            own.findValues("parameters").forEach(list -> list.forEach(p -> described.add(name(p))));
-            for (String segment : path.getKey().split("/", -1)) {
-                if (segment.startsWith("{")) {
-                    assertThat(described).contains(segment.substring(1, segment.length() - 1));
-                }
-            }
+    void requestRecordsHaveAllParametersOfTheirPaths() {
+        var endpoints = new ArrayList<>(Endpoints.all());
+        endpoints.removeAll(Endpoints.of(ConsoleEndpoints.class).values());
+        for (Endpoint<?, ?> endpoint : endpoints) {
+            long inRecord =
+                    new RequestFormat<>(endpoint)
+                            .parts().stream()
+                                    .filter(part -> part.location() == RequestFormat.Location.PATH)
+                                    .count();
+            assertThat(inRecord)
+                    .as("%s", endpoint)
+                    .isEqualTo(endpoint.path().chars().filter(c -> c == '{').count());
         }
-    }
-
-    private String name(JsonNode parameter) {
-        JsonNode reference = parameter.get("$ref");
-        JsonNode meant =
-                reference == null ? parameter : document.at(reference.asString().substring(1));
-        return meant.get("name").asString();
     }
 }

@@ -3,25 +3,20 @@ package dev.hedgerow.server.openapi;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.api.schema.SchemaName;
-import dev.hedgerow.cluster.JoinAnswer;
-import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.server.rest.view.ImportProposal;
-import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,41 +27,19 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Derives the JSON Schemas of the records that the paths of the OpenAPI document refer to. */
+/** Derives the JSON Schemas of Java types, and collects those of the records among them. */
 final class RecordSchemas {
     static final String REFERENCE = "#/components/schemas/";
 
     private static final String API = "dev.hedgerow.api";
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** Bodies that are records of modules which cannot use {@code api} or be used by it. */
-    private static final List<Class<?>> OUTSIDE =
-            List.of(JoinRequest.class, JoinAnswer.class, ImportProposal.class);
-
     private final Map<String, Class<?>> records = new HashMap<>();
     private final Map<String, ObjectNode> schemas = new TreeMap<>();
 
-    private RecordSchemas() {}
-
-    /** The schemas by name, for a document without them. */
-    static Map<String, ObjectNode> of(JsonNode document)
-            throws IOException, ClassNotFoundException {
-        var generator = new RecordSchemas();
-        OUTSIDE.forEach(generator::register);
-        try (var files = Files.list(Repository.source(API + ".Graph").getParent())) {
-            for (Path file :
-                    files.filter(each -> each.getFileName().toString().matches("\\w+\\.java"))
-                            .toList()) {
-                String name = file.getFileName().toString().replace(".java", "");
-                Stream.of(Class.forName(API + "." + name).getNestMembers())
-                        .filter(Class::isRecord)
-                        .forEach(generator::register);
-            }
-        }
-        references(document).forEach(generator::define);
-        var closed = new HashSet<String>();
-        document.findValues("requestBody").forEach(body -> generator.close(body, closed));
-        return generator.schemas;
+    /** The schemas of all records so far, by name. */
+    Map<String, ObjectNode> named() {
+        return schemas;
     }
 
     private static Stream<String> references(JsonNode node) {
@@ -91,6 +64,10 @@ final class RecordSchemas {
     }
 
     /** The server rejects unknown fields in everything that a request can contain. */
+    void close(JsonNode request) {
+        close(request, new HashSet<>());
+    }
+
     private void close(JsonNode request, Set<String> closed) {
         for (String name : references(request).filter(closed::add).toList()) {
             ObjectNode schema = define(name);
@@ -105,10 +82,7 @@ final class RecordSchemas {
         if (known != null) {
             return known;
         }
-        Class<?> type = records.get(name);
-        if (type == null) {
-            throw new IllegalStateException("No record of api has the schema name " + name);
-        }
+        Class<?> type = Objects.requireNonNull(records.get(name));
         var comments = RecordComments.of(type);
         ObjectNode schema = JSON.createObjectNode().put("description", comments.summary());
         // before the components, which can refer to this record
@@ -154,7 +128,7 @@ final class RecordSchemas {
                 && !component.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
 
-    private ObjectNode property(RecordComponent component, RecordComments comments) {
+    ObjectNode property(RecordComponent component, RecordComments comments) {
         Constraint constraint = component.getAnnotation(Constraint.class);
         ObjectNode schema = schema(component.getGenericType());
         if (constraint != null) {
@@ -205,7 +179,7 @@ final class RecordSchemas {
         }
     }
 
-    private ObjectNode schema(Type type) {
+    ObjectNode schema(Type type) {
         if (!(type instanceof ParameterizedType generic)) {
             return plain((Class<?>) type);
         }
@@ -239,6 +213,8 @@ final class RecordSchemas {
             case "double", "Double" -> typed("number");
             case "boolean", "Boolean" -> typed("boolean");
             case "Object" -> JSON.createObjectNode();
+            case "Object[]" -> typed("array");
+            case "byte[]" -> typed("string").put("contentMediaType", Endpoint.BYTES);
             default -> throw new IllegalStateException("There is no JSON Schema for " + type);
         };
     }

@@ -1,16 +1,20 @@
 package dev.hedgerow.server.rest.automation;
 
 import dev.hedgerow.api.Automation;
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.AutomationEndpoints.OfSchedule;
+import dev.hedgerow.api.AutomationEndpoints.OfWebhook;
+import dev.hedgerow.api.AutomationEndpoints.PutScheduleRequest;
+import dev.hedgerow.api.AutomationEndpoints.PutWebhookRequest;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.operations.Schedule;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.Route;
-import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
 import dev.hedgerow.service.AutomationUseCases;
-import dev.hedgerow.service.Principal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,52 +22,41 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Routes that queue operations, and that manage schedules and webhooks. */
 public final class AutomationRoutes {
-    private static final String SCHEDULES = "/v1/graphs/{graph}/schedules";
-    private static final String SCHEDULE = SCHEDULES + "/{name}";
-    private static final String WEBHOOK = "/v1/webhooks/{name}";
 
-    private final RestContext context;
+    private final AutomationUseCases automation;
 
-    public AutomationRoutes(RestContext context) {
-        this.context = context;
+    public AutomationRoutes(AutomationUseCases automation) {
+        this.automation = automation;
     }
 
     public List<Route> routes() {
         return List.of(
-                Route.post("/v1/operations", this::start),
-                Route.get(SCHEDULES, this::schedules),
-                Route.put(SCHEDULE, this::putSchedule),
-                Route.delete(SCHEDULE, this::deleteSchedule),
-                Route.post(SCHEDULE + "/pause", call -> pause(call, true)),
-                Route.post(SCHEDULE + "/resume", call -> pause(call, false)),
-                Route.get("/v1/webhooks", this::webhooks),
-                Route.put(WEBHOOK, this::putWebhook),
-                Route.delete(WEBHOOK, this::deleteWebhook),
-                Route.post(WEBHOOK + "/test", this::testWebhook));
+                Route.of(AutomationEndpoints.START_OPERATIONS, this::start)
+                        .needs(AccessLevel.WRITE, "start operations"),
+                Route.of(AutomationEndpoints.LIST_SCHEDULES, this::schedules),
+                Route.of(AutomationEndpoints.PUT_SCHEDULE, this::putSchedule)
+                        .needs(AccessLevel.ADMINISTER, "change a schedule"),
+                Route.of(AutomationEndpoints.DELETE_SCHEDULE, this::deleteSchedule),
+                Route.of(
+                        AutomationEndpoints.PAUSE_SCHEDULE,
+                        (call, request) -> pause(call, request, true)),
+                Route.of(
+                        AutomationEndpoints.RESUME_SCHEDULE,
+                        (call, request) -> pause(call, request, false)),
+                Route.of(AutomationEndpoints.LIST_WEBHOOKS, (call, _) -> webhooks(call)),
+                Route.of(AutomationEndpoints.PUT_WEBHOOK, this::putWebhook)
+                        .needs(AccessLevel.ADMINISTER, "change a webhook"),
+                Route.of(AutomationEndpoints.DELETE_WEBHOOK, this::deleteWebhook),
+                Route.of(AutomationEndpoints.TEST_WEBHOOK, this::testWebhook));
     }
 
-    private AutomationUseCases automation() {
-        return context.useCases().automation();
-    }
-
-    private Principal caller(Call call) {
-        return context.caller(call.allowQueryParameters());
-    }
-
-    private Reply start(Call call) {
-        Principal principal =
-                context.caller(call.allowQueryParameters(), AccessLevel.WRITE, "start operations");
-        var tasks =
-                call.body(Automation.StartOperations.class).tasks().stream()
-                        .map(AutomationRoutes::task)
-                        .toList();
-        return Reply.json(
-                202,
-                new Operation.Page(
-                        automation().start(principal, tasks, call.key()).stream()
-                                .map(OperationViews::seen)
-                                .toList(),
-                        Optional.empty()));
+    private Operation.Page start(Call call, Automation.StartOperations body) {
+        var tasks = body.tasks().stream().map(AutomationRoutes::task).toList();
+        return new Operation.Page(
+                automation.start(call.principal(), tasks, call.key()).stream()
+                        .map(OperationViews::seen)
+                        .toList(),
+                Optional.empty());
     }
 
     private static AutomationUseCases.Task task(Automation.Task task) {
@@ -72,7 +65,7 @@ public final class AutomationRoutes {
                         task.name().orElse(task.action()),
                         task.action(),
                         task.graph(),
-                        RestContext.branch(task.branch()),
+                        Parameters.branch(task.branch()),
                         task.runsAfter().orElse(List.of()),
                         task.dependsOn().orElse(List.of()),
                         task.maxWaitMs().map(Duration::ofMillis).orElse(Duration.ofDays(1)));
@@ -82,98 +75,61 @@ public final class AutomationRoutes {
         return parsed;
     }
 
-    private Reply schedules(Call call) {
-        return Reply.ok(
-                new Automation.Schedules(
-                        automation().schedules(caller(call), RestContext.graph(call)).stream()
-                                .map(AutomationRoutes::view)
-                                .toList()));
+    private Automation.Schedules schedules(Call call, OfGraph request) {
+        return new Automation.Schedules(
+                automation.schedules(call.principal(), request.graph()).stream()
+                        .map(AutomationRoutes::view)
+                        .toList());
     }
 
-    private Reply putSchedule(Call call) {
-        Principal principal =
-                context.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "change a schedule");
-        var body = call.body(Automation.PutSchedule.class);
+    private Automation.Schedule putSchedule(Call call, PutScheduleRequest request) {
+        var body = request.body();
         if (body.zone().isPresent() && body.cron().isEmpty()) {
             throw Call.invalid("Only a cron expression has a zone");
         }
-        var request =
+        var wanted =
                 new AutomationUseCases.ScheduleRequest(
                         body.action(),
-                        RestContext.branch(body.branch()),
+                        Parameters.branch(body.branch()),
                         body.everyMs().map(Duration::ofMillis),
                         body.cron()
                                 .map(cron -> new Schedule.Cron(cron, body.zone().orElse("UTC"))));
-        return Reply.ok(
-                view(
-                        automation()
-                                .putSchedule(
-                                        principal,
-                                        RestContext.graph(call),
-                                        call.parameter("name"),
-                                        request)));
+        return view(
+                automation.putSchedule(call.principal(), request.graph(), request.name(), wanted));
     }
 
-    private Reply deleteSchedule(Call call) {
-        return Reply.ok(
-                view(
-                        automation()
-                                .deleteSchedule(
-                                        caller(call),
-                                        RestContext.graph(call),
-                                        call.parameter("name"))));
+    private Automation.Schedule deleteSchedule(Call call, OfSchedule request) {
+        return view(automation.deleteSchedule(call.principal(), request.graph(), request.name()));
     }
 
-    private Reply pause(Call call, boolean paused) {
-        Principal principal = caller(call);
-        call.requireNoFields();
-        return Reply.ok(
-                view(
-                        automation()
-                                .pauseSchedule(
-                                        principal,
-                                        RestContext.graph(call),
-                                        call.parameter("name"),
-                                        paused)));
+    private Automation.Schedule pause(Call call, OfSchedule request, boolean paused) {
+        return view(
+                automation.pauseSchedule(
+                        call.principal(), request.graph(), request.name(), paused));
     }
 
-    private Reply webhooks(Call call) {
-        return Reply.ok(
-                new Automation.Webhooks(
-                        automation().webhooks(caller(call)).stream()
-                                .map(AutomationRoutes::view)
-                                .toList()));
+    private Automation.Webhooks webhooks(Call call) {
+        return new Automation.Webhooks(
+                automation.webhooks(call.principal()).stream()
+                        .map(AutomationRoutes::view)
+                        .toList());
     }
 
-    private Reply putWebhook(Call call) {
-        Principal principal =
-                context.caller(
-                        call.allowQueryParameters(), AccessLevel.ADMINISTER, "change a webhook");
-        var body = call.body(Automation.PutWebhook.class);
+    private Automation.Webhook putWebhook(Call call, PutWebhookRequest request) {
+        var body = request.body();
         var subscription =
                 new AutomationUseCases.Subscription(body.events(), body.graph(), body.branch());
-        return Reply.ok(
-                view(
-                        automation()
-                                .putWebhook(
-                                        principal,
-                                        call.parameter("name"),
-                                        body.url(),
-                                        subscription)));
+        return view(
+                automation.putWebhook(call.principal(), request.name(), body.url(), subscription));
     }
 
-    private Reply deleteWebhook(Call call) {
-        return Reply.ok(view(automation().deleteWebhook(caller(call), call.parameter("name"))));
+    private Automation.Webhook deleteWebhook(Call call, OfWebhook request) {
+        return view(automation.deleteWebhook(call.principal(), request.name()));
     }
 
-    private Reply testWebhook(Call call) {
-        Principal principal = caller(call);
-        call.requireNoFields();
-        return Reply.json(
-                202,
-                OperationViews.seen(
-                        automation().testWebhook(principal, call.parameter("name"), call.key())));
+    private Operation testWebhook(Call call, OfWebhook request) {
+        return OperationViews.seen(
+                automation.testWebhook(call.principal(), request.name(), call.key()));
     }
 
     private static Automation.Schedule view(AutomationUseCases.ScheduleDetails details) {

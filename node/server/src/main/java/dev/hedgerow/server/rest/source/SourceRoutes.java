@@ -1,16 +1,19 @@
 package dev.hedgerow.server.rest.source;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.SourceEndpoints.AddSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ChangeSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.Mappings;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
-import dev.hedgerow.server.rest.RestContext;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Parameters;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.Principal;
 import dev.hedgerow.service.SourceUseCases;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,68 +22,59 @@ import java.util.Optional;
 
 /** Routes for the sources of graphs. */
 public final class SourceRoutes {
-    private static final String PATH = "/v1/graphs/{graph}/source";
     private static final long QUIET_MS = 5_000;
     private static final long LIMIT_MS = 60_000;
 
-    private final RestContext context;
+    private final SourceUseCases sources;
 
-    public SourceRoutes(RestContext context) {
-        this.context = context;
+    public SourceRoutes(SourceUseCases sources) {
+        this.sources = sources;
     }
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/sources", this::list),
-                Route.post("/v1/sources/plan", this::plan),
-                Route.get(PATH, this::show),
-                Route.put(PATH, this::add),
-                Route.post(PATH, this::change),
-                Route.delete(PATH, this::remove));
+                Route.of(SourceEndpoints.LIST_SOURCES, this::list),
+                Route.of(SourceEndpoints.PLAN_SOURCE, this::plan)
+                        .needs(AccessLevel.ADMINISTER, "add a source"),
+                Route.of(SourceEndpoints.SHOW_SOURCE, this::show),
+                Route.of(SourceEndpoints.ADD_SOURCE, this::add)
+                        .needs(AccessLevel.ADMINISTER, "add a source"),
+                Route.of(SourceEndpoints.CHANGE_SOURCE, this::change),
+                Route.of(SourceEndpoints.REMOVE_SOURCE, this::remove));
     }
 
-    private SourceUseCases sources() {
-        return context.useCases().sources();
-    }
-
-    private Reply list(Call call) {
-        Principal principal = context.caller(call.allowQueryParameters("graph", "after", "limit"));
-        int limit = RestContext.limit(call);
+    private Source.Page list(Call call, ListSourcesRequest request) {
+        int limit = request.page().limit();
         List<Source> page =
-                sources().list(principal, call.query("graph"), call.query("after"), limit).stream()
+                sources
+                        .list(
+                                call.principal(),
+                                Parameters.nonEmpty(request.graph()),
+                                request.page().after(),
+                                limit)
+                        .stream()
                         .map(each -> view(each, false))
                         .toList();
-        return Reply.ok(
-                new Source.Page(
-                        page,
-                        page.size() < limit
-                                ? Optional.empty()
-                                : Optional.of(page.getLast().graph())));
+        return new Source.Page(
+                page, page.size() < limit ? Optional.empty() : Optional.of(page.getLast().graph()));
     }
 
-    private Reply plan(Call call) {
-        Principal principal =
-                context.caller(call.allowQueryParameters(), AccessLevel.ADMINISTER, "add a source");
-        SourceUseCases.Proposal proposal =
-                sources().plan(principal, upstream(call.body(Source.Upstream.class)));
-        return Reply.ok(
-                new Source.Plan(
-                        ResponseFormats.word(proposal.mode()),
-                        Mappings.toJson(proposal.plan().tables()),
-                        proposal.schema(),
-                        proposal.plan().notes(),
-                        proposal.plan().problems()));
+    private Source.Plan plan(Call call, Source.Upstream body) {
+        SourceUseCases.Proposal proposal = sources.plan(call.principal(), upstream(body));
+        return new Source.Plan(
+                ResponseFormats.word(proposal.mode()),
+                Mappings.toJson(proposal.plan().tables()),
+                proposal.schema(),
+                proposal.plan().notes(),
+                proposal.plan().problems());
     }
 
-    private Reply show(Call call) {
-        Principal principal = context.caller(call.allowQueryParameters());
-        return Reply.ok(view(sources().show(principal, RestContext.graph(call)), true));
+    private Source show(Call call, OfGraph request) {
+        return view(sources.show(call.principal(), request.graph()), true);
     }
 
-    private Reply add(Call call) {
-        Principal principal =
-                context.caller(call.allowQueryParameters(), AccessLevel.ADMINISTER, "add a source");
-        Source.AddSource body = call.body(Source.AddSource.class);
+    private Source add(Call call, AddSourceRequest request) {
+        Source.AddSource body = request.body();
         long quiet = body.quietMs().orElse(Math.min(QUIET_MS, body.limitMs().orElse(LIMIT_MS)));
         var policy =
                 new SourceUseCases.Policy(
@@ -88,33 +82,24 @@ public final class SourceRoutes {
                         Duration.ofMillis(body.limitMs().orElse(Math.max(quiet, LIMIT_MS))),
                         body.allowProtected().orElse(false),
                         body.replace().orElse(false));
-        return Reply.ok(
-                view(
-                        sources()
-                                .add(
-                                        principal,
-                                        RestContext.graph(call),
-                                        upstream(body.upstream()),
-                                        policy,
-                                        call.key()),
-                        true));
+        return view(
+                sources.add(
+                        call.principal(),
+                        request.graph(),
+                        upstream(body.upstream()),
+                        policy,
+                        call.key()),
+                true);
     }
 
-    private Reply change(Call call) {
-        Principal principal = context.caller(call.allowQueryParameters());
-        var action =
-                choice(
-                        "action",
-                        call.body(Source.ChangeSource.class).action(),
-                        SourceUseCases.Action.values());
-        return Reply.ok(
-                view(sources().act(principal, RestContext.graph(call), action, call.key()), true));
+    private Source change(Call call, ChangeSourceRequest request) {
+        var action = choice("action", request.body().action(), SourceUseCases.Action.values());
+        return view(sources.act(call.principal(), request.graph(), action, call.key()), true);
     }
 
-    private Reply remove(Call call) {
-        Principal principal = context.caller(call.allowQueryParameters());
-        sources().remove(principal, RestContext.graph(call), call.key());
-        return Reply.ok(new Source.Removed(RestContext.graph(call)));
+    private Source.Removed remove(Call call, OfGraph request) {
+        sources.remove(call.principal(), request.graph(), call.key());
+        return new Source.Removed(request.graph());
     }
 
     private static <E extends Enum<E>> E choice(String field, String word, E[] values) {

@@ -8,7 +8,7 @@ import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
-import dev.hedgerow.server.http.ResponseFormats;
+import dev.hedgerow.server.route.ResponseFormats;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

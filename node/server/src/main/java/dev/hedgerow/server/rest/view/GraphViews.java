@@ -14,7 +14,7 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.server.http.ResponseFormats;
+import dev.hedgerow.server.route.ResponseFormats;
 import dev.hedgerow.service.BranchUseCases;
 import dev.hedgerow.service.GraphUseCases;
 import dev.hedgerow.service.RowSearch;

@@ -9,7 +9,7 @@ import dev.hedgerow.operations.ProgressReport;
 import dev.hedgerow.operations.RecordedStep;
 import dev.hedgerow.operations.Status;
 import dev.hedgerow.operations.Target;
-import dev.hedgerow.server.http.ResponseFormats;
+import dev.hedgerow.server.route.ResponseFormats;
 import dev.hedgerow.service.OperationUseCases;
 import java.time.Duration;
 import java.time.Instant;

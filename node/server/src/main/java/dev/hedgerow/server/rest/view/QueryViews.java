@@ -10,10 +10,8 @@ import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryCheck;
 import dev.hedgerow.query.QueryStream;
-import dev.hedgerow.query.Release;
-import dev.hedgerow.server.http.ResponseFormats;
+import dev.hedgerow.server.route.ResponseFormats;
 import dev.hedgerow.service.CypherUseCases;
-import dev.hedgerow.service.ReleaseUseCases;
 import dev.hedgerow.service.RowSearch;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,23 +32,6 @@ public final class QueryViews {
                 ResponseFormats.time(freshness.visible().instant()),
                 freshness.behind(),
                 freshness.lag().toMillis());
-    }
-
-    public static dev.hedgerow.api.Release status(ReleaseUseCases.ReleaseStatus status) {
-        return new dev.hedgerow.api.Release(
-                status.graph(),
-                status.branch(),
-                freshness(status.freshness()),
-                status.release().map(QueryViews::release));
-    }
-
-    private static dev.hedgerow.api.Release.Pinned release(Release release) {
-        return new dev.hedgerow.api.Release.Pinned(
-                release.commit().toString(),
-                release.actor(),
-                ResponseFormats.time(release.since()),
-                release.previous().map(version -> version.commit().toString()),
-                Optional.of(release.version().reason()).filter(reason -> !reason.isEmpty()));
     }
 
     public static FindResult.SearchResult ranking(

@@ -5,7 +5,7 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.server.http.ResponseFormats;
+import dev.hedgerow.server.route.ResponseFormats;
 import dev.hedgerow.service.MergeUseCases;
 import dev.hedgerow.service.ReviewUseCases;
 import dev.hedgerow.service.ReviewUseCases.End;

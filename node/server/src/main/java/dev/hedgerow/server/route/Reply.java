@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.server.route;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -91,7 +91,8 @@ public sealed interface Reply {
             return new Relay(status, type, body, end, added(headers, header, value));
         }
 
-        byte[] readAll() {
+        /** Reads the body, and closes the response. */
+        public byte[] readAll() {
             try (this) {
                 return body.readAllBytes();
             } catch (IOException e) {

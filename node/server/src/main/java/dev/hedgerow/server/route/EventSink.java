@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.server.route;
 
 /** Sends each event of a response immediately. */
 public interface EventSink {

@@ -1,8 +1,9 @@
 package dev.hedgerow.server.http;
 
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.Quota;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.Form;
 import java.io.InputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -14,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** A request as a handler sees it. A body that is read as a stream or a form can be read once. */
-public final class Call {
+/** A request as it has arrived. A body that is read as a stream or a form can be read once. */
+public final class HttpCall {
     private static final int KEY_MAX = 128;
     private static final String BEARER = "bearer ";
 
@@ -26,7 +27,8 @@ public final class Call {
     private volatile boolean isConsumed;
     private volatile Optional<String> assignedKey = Optional.empty();
 
-    Call(Head head, Map<String, String> parameters, Map<String, String> query, Content content) {
+    HttpCall(
+            Head head, Map<String, String> parameters, Map<String, String> query, Content content) {
         this.head = head;
         this.parameters = new LinkedHashMap<>(parameters);
         this.query = new LinkedHashMap<>(query);
@@ -45,10 +47,10 @@ public final class Call {
     }
 
     /** Refuses query parameters that the route does not know. */
-    public Call allowQueryParameters(String... known) {
+    public HttpCall allowQueryParameters(String... known) {
         for (String name : query.keySet()) {
             if (!List.of(known).contains(name)) {
-                throw invalid(
+                throw Call.invalid(
                         "There is no query parameter '%s' here, only: %s"
                                 .formatted(name, String.join(", ", known)));
             }
@@ -63,25 +65,6 @@ public final class Call {
     /** A query parameter if it is present, also with an empty value. */
     public Optional<String> given(String name) {
         return Optional.ofNullable(query.get(name));
-    }
-
-    /** An integer query parameter with limits and a default. */
-    public int intParameter(String name, int min, int max, int defaultValue) {
-        Optional<String> text = query(name);
-        if (text.isEmpty()) {
-            return defaultValue;
-        }
-        try {
-            int value = Integer.parseInt(text.orElseThrow());
-            if (value >= min && value <= max) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // reported below, like a number that is out of range
-        }
-        throw invalid(
-                "'%s' is not a value of '%s': expected a number from %d to %d"
-                        .formatted(text.orElseThrow(), name, min, max));
     }
 
     public Optional<String> header(String name) {
@@ -133,7 +116,7 @@ public final class Call {
         key.ifPresent(text -> {
             boolean plain = text.chars().allMatch(c -> c > ' ' && c < 0x7f);
             if (text.isEmpty() || text.length() > KEY_MAX || !plain) {
-                throw invalid(
+                throw Call.invalid(
                         "The Idempotency-Key must be 1 to %d visible characters"
                                 .formatted(KEY_MAX));
             }
@@ -168,7 +151,7 @@ public final class Call {
     /** Parses the JSON body. Unknown fields are refused with line and column. */
     public <T> T body(Class<T> type) {
         if (!hasBody()) {
-            throw invalid("The request needs a body of JSON");
+            throw Call.invalid("The request needs a body of JSON");
         }
         return content.json(type);
     }
@@ -217,11 +200,6 @@ public final class Call {
         return head.method() + " " + head.path();
     }
 
-    /** Creates the error for an invalid request. */
-    public static HedgerowException invalid(String sentence) {
-        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
-    }
-
     /** Method, path and headers. Header names are in lower case. */
     record Head(String method, String path, Map<String, String> headers, String origin) {}
 
@@ -254,7 +232,8 @@ public final class Call {
             String name = decoded(equals < 0 ? pair : pair.substring(0, equals));
             String value = equals < 0 ? "" : decoded(pair.substring(equals + 1));
             if (query.put(name, value) != null) {
-                throw invalid("The query parameter '%s' is given more than once".formatted(name));
+                throw Call.invalid(
+                        "The query parameter '%s' is given more than once".formatted(name));
             }
         }
         return query;
@@ -264,7 +243,7 @@ public final class Call {
         try {
             return URLDecoder.decode(text, StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
-            throw invalid("'%s' in the query is not encoded as a URL is".formatted(text));
+            throw Call.invalid("'%s' in the query is not encoded as a URL is".formatted(text));
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.server.route;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.server.route;
 
 /** Writes the lines of a streaming response. It blocks while the client is slow. */
 public interface LineSink {

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.server.route;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Problem;
@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Converts failures to problem documents (RFC 9457). */
 public final class Problems {
-    static final String TYPE = "application/problem+json";
+    public static final String TYPE = "application/problem+json";
     private static final String RETRY_AFTER_SECONDS = "1";
 
     private Problems() {}

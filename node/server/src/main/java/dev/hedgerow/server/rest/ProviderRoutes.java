@@ -1,5 +1,6 @@
-package dev.hedgerow.server.cell;
+package dev.hedgerow.server.rest;
 
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.kernel.InstanceId;
@@ -10,35 +11,44 @@ import dev.hedgerow.machines.Inventory;
 import dev.hedgerow.machines.Machine;
 import dev.hedgerow.machines.Machines.Change;
 import dev.hedgerow.operations.Target;
-import dev.hedgerow.server.http.Call;
-import dev.hedgerow.server.http.Reply;
-import dev.hedgerow.server.http.ResponseFormats;
-import dev.hedgerow.server.http.Route;
-import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.rest.view.OperationViews;
+import dev.hedgerow.server.route.Call;
+import dev.hedgerow.server.route.ResponseFormats;
+import dev.hedgerow.server.route.Route;
 import dev.hedgerow.service.AccessLevel;
+import dev.hedgerow.service.ClusterUseCases;
+import dev.hedgerow.service.OperationUseCases;
 import dev.hedgerow.service.Principal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** REST routes for the machines and volumes of the provider. */
-public record ProviderRoutes(RestContext context) {
-    public List<Route> routes() {
-        return List.of(
-                Route.get("/v1/provider", this::show),
-                Route.post("/v1/provider/operations", this::start));
+public final class ProviderRoutes {
+
+    private final ClusterUseCases cluster;
+    private final OperationUseCases operations;
+
+    public ProviderRoutes(ClusterUseCases cluster, OperationUseCases operations) {
+        this.cluster = cluster;
+        this.operations = operations;
     }
 
-    private Reply show(Call call) {
-        Principal principal = context.caller(call.allowQueryParameters());
-        Inventory all = context.useCases().cluster().inventory(principal);
-        return Reply.ok(
-                new Volume.Provider(
-                        all.provider(),
-                        all.machines().stream().map(each -> view(principal, all, each)).toList(),
-                        all.disks().stream().map(each -> view(principal, all, each)).toList(),
-                        all.problems()));
+    public List<Route> routes() {
+        return List.of(
+                Route.of(FleetEndpoints.SHOW_PROVIDER, (call, _) -> show(call)),
+                Route.of(FleetEndpoints.START_PROVIDER_TASK, this::start)
+                        .needs(AccessLevel.ADMINISTER, "change instances and volumes"));
+    }
+
+    private Volume.Provider show(Call call) {
+        Principal principal = call.principal();
+        Inventory all = cluster.inventory(principal);
+        return new Volume.Provider(
+                all.provider(),
+                all.machines().stream().map(each -> view(principal, all, each)).toList(),
+                all.disks().stream().map(each -> view(principal, all, each)).toList(),
+                all.problems());
     }
 
     private Volume.Machine view(Principal principal, Inventory all, Machine machine) {
@@ -75,24 +85,13 @@ public record ProviderRoutes(RestContext context) {
     }
 
     private Optional<Operation> last(Principal principal, String kind, String id) {
-        return context.useCases()
-                .cluster()
-                .lastOperation(principal, Target.shared(kind, id))
+        return cluster.lastOperation(principal, Target.shared(kind, id))
                 .map(OperationViews::withoutSteps);
     }
 
-    private Reply start(Call call) {
-        Principal principal =
-                context.caller(
-                        call.allowQueryParameters(),
-                        AccessLevel.ADMINISTER,
-                        "change instances and volumes");
-        OperationId id =
-                context.useCases()
-                        .cluster()
-                        .start(principal, change(call.body(Volume.ProviderTask.class)), call.key());
-        return Reply.json(
-                202, OperationViews.seen(context.useCases().operations().show(principal, id)));
+    private Operation start(Call call, Volume.ProviderTask body) {
+        OperationId id = cluster.start(call.principal(), change(body), call.key());
+        return OperationViews.seen(operations.show(call.principal(), id));
     }
 
     private static Change change(Volume.ProviderTask task) {

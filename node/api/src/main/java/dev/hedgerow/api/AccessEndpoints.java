@@ -1,0 +1,72 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.Endpoint.Site;
+import dev.hedgerow.api.schema.Constraint;
+
+/** Tenants, access tokens and the sessions of browsers. */
+public interface AccessEndpoints {
+
+    /** Lists the tenants by name. */
+    Endpoint<PageRequest, Token.TenantPage> LIST_TENANTS =
+            Endpoint.get("/v1/tenants", PageRequest.class, Token.TenantPage.class);
+
+    /** Creates a tenant with a token that administers it. */
+    Endpoint<Token.CreateTenant, Token.Tenant> CREATE_TENANT =
+            Endpoint.post("/v1/tenants", Token.CreateTenant.class, Token.Tenant.class)
+                    .withStatus(201);
+
+    /** Creates a further token that administers the tenant. */
+    Endpoint<OfTenant, Token.Tenant> CREATE_TENANT_TOKEN =
+            Endpoint.post("/v1/tenants/{tenant}/tokens", OfTenant.class, Token.Tenant.class)
+                    .withStatus(201);
+
+    record OfTenant(String tenant) {}
+
+    /**
+     * Lists the tenant's tokens, oldest first, without their secrets. This needs the right to
+     * administer all graphs.
+     */
+    Endpoint<PageRequest, Token.Page> LIST_TOKENS =
+            Endpoint.get("/v1/tokens", PageRequest.class, Token.Page.class);
+
+    /**
+     * Creates a token for the caller's tenant. Only this response contains the secret, in {@code
+     * token}. A repeated request with the same Idempotency-Key gets the response without it. This
+     * needs the right to administer all graphs.
+     */
+    Endpoint<Token.CreateToken, Token> CREATE_TOKEN =
+            Endpoint.post("/v1/tokens", Token.CreateToken.class, Token.class).withStatus(201);
+
+    /** Shows the caller and its permissions. */
+    Endpoint<NoParameters, Token.Self> SHOW_OWN_TOKEN =
+            Endpoint.get("/v1/tokens/self", NoParameters.class, Token.Self.class).at(Site.NODE);
+
+    /** Revokes a token. The next request with it is refused. */
+    Endpoint<OfToken, Token.Revoked> REVOKE_TOKEN =
+            Endpoint.delete("/v1/tokens/{token}", OfToken.class, Token.Revoked.class);
+
+    /**
+     * Names one token.
+     *
+     * @param token the id of a token, not its secret
+     */
+    record OfToken(@Constraint(pattern = "^to_[0-9a-z]{26}$") String token) {}
+
+    /**
+     * Signs a browser in with an access token, or with the one-time code of the link that {@code
+     * hedgerow up} prints. The response sets a cookie that stands for the token, for at most a
+     * week. It ends when the token is revoked. A write with the cookie needs {@code Sec-Fetch-Site:
+     * same-origin}.
+     */
+    Endpoint<Token.SignIn, Token.Session> BEGIN_SESSION =
+            Endpoint.post("/v1/session", Token.SignIn.class, Token.Session.class)
+                    .withStatus(201)
+                    .withoutKey()
+                    .withoutToken();
+
+    /** Signs the browser out. Its cookie is not valid from now on. */
+    Endpoint<NoParameters, Token.Session> END_SESSION =
+            Endpoint.delete("/v1/session", NoParameters.class, Token.Session.class)
+                    .withoutKey()
+                    .withoutToken();
+}

@@ -1,0 +1,94 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.Endpoint.Site;
+import dev.hedgerow.api.schema.Constraint;
+import java.util.Optional;
+
+/** Exports, archived backups and hibernation. */
+public interface ArchiveEndpoints {
+
+    /**
+     * Exports all nodes, then all edges, as one JSON row a line. {@code load} accepts the same
+     * format. The header {@code Hedgerow-Commit} has the commit. If the export fails, the last line
+     * is {@code {"problem": {…}}}.
+     *
+     * <p>Parquet and CSV come as a ZIP archive with a directory for each type. Its last file is
+     * {@code manifest.json}, or {@code problem.json} if the export fails.
+     */
+    Endpoint<ExportRequest, Row> EXPORT =
+            Endpoint.get("/v1/graphs/{graph}/export", ExportRequest.class, Row.class)
+                    .as(Endpoint.LINES)
+                    .orAs("application/zip", byte[].class);
+
+    /**
+     * The request of {@link #EXPORT}.
+     *
+     * @param at a view: a branch, a commit or a time. Default: {@code main}.
+     * @param numbers {@code safe} writes integers above 2^53 as strings
+     * @param format the format of the rows
+     */
+    record ExportRequest(
+            String graph,
+            Optional<String> at,
+            @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers,
+            @Constraint(
+                            oneOf = {"jsonl", "parquet", "csv"},
+                            byDefault = "jsonl")
+                    Optional<String> format) {}
+
+    /**
+     * Starts an operation that writes a commit as Parquet or CSV to a location of the setting
+     * {@code export-locations}. It needs the right to administer. Its output has {@code to}, {@code
+     * commit} and {@code rows}.
+     */
+    Endpoint<StartExportRequest, Operation> START_EXPORT =
+            Endpoint.post("/v1/graphs/{graph}/export", StartExportRequest.class, Operation.class)
+                    .withStatus(202);
+
+    record StartExportRequest(String graph, Graph.StartExport body) {}
+
+    /** Keeps the rows of the graph in the archive location, until the next request for them. */
+    Endpoint<OfGraph, Operation> HIBERNATE_GRAPH =
+            Endpoint.post("/v1/graphs/{graph}/hibernate", OfGraph.class, Operation.class)
+                    .withStatus(202);
+
+    /**
+     * Wakes a hibernated graph. After 20 seconds it fails with {@code not_ready}, and the graph
+     * continues to wake.
+     */
+    Endpoint<OfGraph, Graph> WAKE_GRAPH =
+            Endpoint.post("/v1/graphs/{graph}/wake", OfGraph.class, Graph.class).withoutKey();
+
+    /** Backs the graph up to the archive location, incrementally. */
+    Endpoint<OfGraph, Operation> BACK_UP_GRAPH =
+            Endpoint.post("/v1/graphs/{graph}/backup", OfGraph.class, Operation.class)
+                    .withStatus(202);
+
+    /** Backs the cell of this node up to the archive location now, incrementally. */
+    Endpoint<NoParameters, Operation> BACK_UP_CELL =
+            Endpoint.post("/v1/backups", NoParameters.class, Operation.class)
+                    .withStatus(202)
+                    .at(Site.NODE);
+
+    /**
+     * The archived backups of the graphs that have had a name, or else those of this node's cell.
+     */
+    Endpoint<ListBackupsRequest, Graph.ArchivedBackups> LIST_BACKUPS =
+            Endpoint.get("/v1/backups", ListBackupsRequest.class, Graph.ArchivedBackups.class)
+                    .at(Site.NODE);
+
+    /**
+     * The request of {@link #LIST_BACKUPS}.
+     *
+     * @param graph a name
+     */
+    record ListBackupsRequest(Optional<String> graph) {}
+
+    /**
+     * Creates a graph in this node's cell from a backup. It has a new id, and the same commit ids.
+     */
+    Endpoint<Graph.RestoreBackup, Graph> RESTORE_BACKUP =
+            Endpoint.post("/v1/restores", Graph.RestoreBackup.class, Graph.class)
+                    .withStatus(201)
+                    .at(Site.NODE);
+}

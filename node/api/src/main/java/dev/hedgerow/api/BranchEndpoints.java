@@ -1,0 +1,86 @@
+package dev.hedgerow.api;
+
+import java.util.Optional;
+
+/** Branches, tags and commits. */
+public interface BranchEndpoints {
+
+    /** Lists the branches, ordered by name. */
+    Endpoint<PageOfGraph, History.Branches> LIST_BRANCHES =
+            Endpoint.get("/v1/graphs/{graph}/branches", PageOfGraph.class, History.Branches.class);
+
+    record PageOfGraph(String graph, PageRequest page) {}
+
+    /** Creates a branch. No rows are copied. */
+    Endpoint<CreateBranchRequest, History.Branch> CREATE_BRANCH =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/branches",
+                            CreateBranchRequest.class,
+                            History.Branch.class)
+                    .withStatus(201);
+
+    record CreateBranchRequest(String graph, History.CreateBranch body) {}
+
+    /**
+     * Protects a branch, or ends its protection. Only merges of reviews change a protected branch,
+     * and callers with the right to administer, which this request needs too.
+     */
+    Endpoint<ChangeBranchRequest, History.Branch> CHANGE_BRANCH =
+            Endpoint.put(
+                    "/v1/graphs/{graph}/branches/{branch}",
+                    ChangeBranchRequest.class,
+                    History.Branch.class);
+
+    record ChangeBranchRequest(String graph, String branch, History.ChangeBranch body) {}
+
+    /** Deletes a branch. The response has its last commit. */
+    Endpoint<OfBranch, History.Branch> DELETE_BRANCH =
+            Endpoint.delete(
+                    "/v1/graphs/{graph}/branches/{branch}", OfBranch.class, History.Branch.class);
+
+    record OfBranch(String graph, String branch) {}
+
+    /** Lists the tags, ordered by name. */
+    Endpoint<PageOfGraph, History.Tags> LIST_TAGS =
+            Endpoint.get("/v1/graphs/{graph}/tags", PageOfGraph.class, History.Tags.class);
+
+    /**
+     * Names a commit. The tag keeps it readable, also beyond the retention and after its branch is
+     * deleted.
+     */
+    Endpoint<CreateTagRequest, History.Tag> CREATE_TAG =
+            Endpoint.post("/v1/graphs/{graph}/tags", CreateTagRequest.class, History.Tag.class)
+                    .withStatus(201);
+
+    record CreateTagRequest(String graph, History.CreateTag body) {}
+
+    /** Deletes a tag. Needs the right to administer. */
+    Endpoint<OfTag, History.DeletedTag> DELETE_TAG =
+            Endpoint.delete("/v1/graphs/{graph}/tags/{tag}", OfTag.class, History.DeletedTag.class);
+
+    record OfTag(String graph, String tag) {}
+
+    /** Lists the commits of a branch, newest first. */
+    Endpoint<ListCommitsRequest, History.Log> LIST_COMMITS =
+            Endpoint.get("/v1/graphs/{graph}/commits", ListCommitsRequest.class, History.Log.class);
+
+    /**
+     * The request of {@link #LIST_COMMITS}.
+     *
+     * @param on a branch. Default: {@code main}.
+     */
+    record ListCommitsRequest(String graph, Optional<String> on, PageRequest page) {}
+
+    /**
+     * Reverts a branch to the nodes and edges that it had at a commit or time, as one new commit.
+     * Later commits stay in the history, and the branch keeps its schema: properties that were
+     * added since then get their default. During a large revert, other writers of the branch are
+     * refused with {@code locked}. If no row differs, the response has the head. A client that
+     * disconnects from its events cancels it.
+     */
+    Endpoint<RevertToRequest, WriteResult> REVERT_TO =
+            Endpoint.post("/v1/graphs/{graph}/revert-to", RevertToRequest.class, WriteResult.class)
+                    .withProgress();
+
+    record RevertToRequest(String graph, History.RevertTo body) {}
+}

@@ -1,0 +1,107 @@
+package dev.hedgerow.api;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hedgerow.api.Endpoint.Site;
+import dev.hedgerow.api.schema.Constraint;
+import java.util.Optional;
+
+/** Graphs that the node makes of files. */
+public interface ImportEndpoints {
+
+    /**
+     * Sends a file for an import. An import is a proposal to make a graph of files, as {@code
+     * hedgerow import} does. The node keeps the files for the token until they are loaded, the
+     * import is deleted, or half an hour has passed without a request. After that, and after a
+     * restart, requests fail with {@code not_found}, and the caller sends the files again. An
+     * import has at most 50 files with 4 GiB together.
+     */
+    Endpoint<SendImportFileRequest, Import.ImportFile> SEND_IMPORT_FILE =
+            Endpoint.put(
+                            "/v1/imports/{import}/files/{file}",
+                            SendImportFileRequest.class,
+                            Import.ImportFile.class)
+                    .reading(Endpoint.BYTES, byte[].class)
+                    .withoutKey()
+                    .at(Site.OWNER);
+
+    /**
+     * The request of {@link #SEND_IMPORT_FILE}.
+     *
+     * @param id an id that the caller chooses: letters, digits and hyphens
+     * @param file its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also
+     *     with .gz
+     * @param graph in a fleet, every request of an import into an existing graph names it, so that
+     *     the files go to its cell
+     */
+    record SendImportFileRequest(
+            @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
+            @Constraint(max = 100) String file,
+            Optional<String> graph) {}
+
+    /**
+     * Proposes types, keys and relationships for the files. The request has decisions that take the
+     * place of what the node would find. With {@code graph}, the rows are for a graph that exists,
+     * and its schema gets what is new in them. Its last event is called {@code proposal}.
+     */
+    Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
+            Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)
+                    .withProgress()
+                    .withoutKey()
+                    .at(Site.OWNER);
+
+    /**
+     * The request of {@link #PROPOSE_IMPORT}.
+     *
+     * @param id an id that the caller chooses: letters, digits and hyphens
+     * @param graph in a fleet, every request of an import into an existing graph names it, so that
+     *     the files go to its cell
+     */
+    record ProposeImportRequest(
+            @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
+            Optional<String> graph,
+            Import.ImportChoices body) {}
+
+    /**
+     * Loads the rows of the last proposal. With {@code create} they are the first commit of a new
+     * graph. Otherwise they are a commit on a new branch of the graph, with a review for its merge
+     * into {@code main}. After a failure, and when the import is deleted meanwhile, there is
+     * neither the graph nor the branch. A repeated request gets the first response.
+     */
+    Endpoint<LoadImportRequest, Import.LoadedImport> LOAD_IMPORT =
+            Endpoint.post(
+                            "/v1/imports/{import}/load",
+                            LoadImportRequest.class,
+                            Import.LoadedImport.class)
+                    .withProgress()
+                    .withoutKey()
+                    .at(Site.OWNER);
+
+    /**
+     * The request of {@link #LOAD_IMPORT}.
+     *
+     * @param id an id that the caller chooses: letters, digits and hyphens
+     * @param graph in a fleet, every request of an import into an existing graph names it, so that
+     *     the files go to its cell
+     */
+    record LoadImportRequest(
+            @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
+            Optional<String> graph,
+            Import.LoadImport body) {}
+
+    /** Cancels what the import does, waits for its end, and deletes the files. */
+    Endpoint<OfImport, Import.ImportEnded> END_IMPORT =
+            Endpoint.delete("/v1/imports/{import}", OfImport.class, Import.ImportEnded.class)
+                    .withoutKey()
+                    .at(Site.OWNER);
+
+    /**
+     * Names one import.
+     *
+     * @param id an id that the caller chooses: letters, digits and hyphens
+     * @param graph in a fleet, every request of an import into an existing graph names it, so that
+     *     the files go to its cell
+     */
+    record OfImport(
+            @JsonProperty("import") @Constraint(pattern = "^[A-Za-z0-9-]{1,64}$") String id,
+            Optional<String> graph) {}
+}

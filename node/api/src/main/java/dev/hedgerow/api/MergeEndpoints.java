@@ -1,0 +1,80 @@
+package dev.hedgerow.api;
+
+/** Three-way merges: of a branch, and to undo or repeat a commit. */
+public interface MergeEndpoints {
+
+    /**
+     * Merges one branch into another, with any number of changes. Conflicts without a resolution
+     * are the problem {@code merge_conflict}, which lists the first 1,000. During a large merge,
+     * other writers of {@code into} are refused with {@code locked}. A client that disconnects from
+     * its events cancels it.
+     */
+    Endpoint<MergeInGraph, WriteResult> MERGE =
+            Endpoint.post("/v1/graphs/{graph}/merge", MergeInGraph.class, WriteResult.class)
+                    .withProgress();
+
+    record MergeInGraph(String graph, History.Merge body) {}
+
+    /**
+     * Previews a merge, with its first 1,000 changes and a page of its conflicts. Changes nothing.
+     */
+    Endpoint<PreviewMergeRequest, History.MergePreview> PREVIEW_MERGE =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/merge/preview",
+                            PreviewMergeRequest.class,
+                            History.MergePreview.class)
+                    .readOnly();
+
+    record PreviewMergeRequest(String graph, History.PreviewMerge body) {}
+
+    /**
+     * Resolves conflicts of the kind {@code duplicate} in an open graph, with one commit on the
+     * merged branch: its nodes take the ids of the target branch's nodes, with their relationships.
+     * An entity with an {@code id-collision} gets a new id, so that the merge keeps both. It takes
+     * up to 1,000; repeat it until {@code counts} is empty.
+     */
+    Endpoint<UnifyDuplicatesRequest, WriteResult> UNIFY_DUPLICATES =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/merge/unify",
+                    UnifyDuplicatesRequest.class,
+                    WriteResult.class);
+
+    record UnifyDuplicatesRequest(String graph, History.Unify body) {}
+
+    /**
+     * Undoes the rows of one commit of the branch, with a new commit. It is a three-way merge whose
+     * base is the commit, so later changes stay. Conflicts fail with {@code merge_conflict}. A
+     * merge is undone against the commit before it on its branch.
+     */
+    Endpoint<PickRequest, WriteResult> REVERT =
+            Endpoint.post("/v1/graphs/{graph}/revert", PickRequest.class, WriteResult.class)
+                    .withProgress();
+
+    record PickRequest(String graph, History.Pick body) {}
+
+    /** Shows what a revert would change, and its conflicts. Writes nothing. */
+    Endpoint<PreviewPickRequest, History.MergePreview> PREVIEW_REVERT =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/revert/preview",
+                            PreviewPickRequest.class,
+                            History.MergePreview.class)
+                    .readOnly();
+
+    record PreviewPickRequest(String graph, History.PreviewPick body) {}
+
+    /**
+     * Repeats the rows of one commit of any branch, with a new commit. Conflicts fail with {@code
+     * merge_conflict}.
+     */
+    Endpoint<PickRequest, WriteResult> CHERRY_PICK =
+            Endpoint.post("/v1/graphs/{graph}/cherry-pick", PickRequest.class, WriteResult.class)
+                    .withProgress();
+
+    /** Shows what a cherry-pick would change, and its conflicts. Writes nothing. */
+    Endpoint<PreviewPickRequest, History.MergePreview> PREVIEW_CHERRY_PICK =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/cherry-pick/preview",
+                            PreviewPickRequest.class,
+                            History.MergePreview.class)
+                    .readOnly();
+}

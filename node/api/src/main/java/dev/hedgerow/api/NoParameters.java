@@ -1,0 +1,7 @@
+package dev.hedgerow.api;
+
+/** The request of an endpoint without parameters and body. */
+public record NoParameters() {
+
+    public static final NoParameters NONE = new NoParameters();
+}

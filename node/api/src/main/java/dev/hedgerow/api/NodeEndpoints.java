@@ -1,0 +1,30 @@
+package dev.hedgerow.api;
+
+/** The node itself. */
+public interface NodeEndpoints {
+
+    /** Shows the versions of the node and its parts. */
+    Endpoint<NoParameters, NodeStatus.Version> VERSION =
+            Endpoint.get("/v1/version", NoParameters.class, NodeStatus.Version.class)
+                    .withoutToken();
+
+    /** Succeeds while the process is running. */
+    Endpoint<NoParameters, NodeStatus.Health> HEALTH =
+            Endpoint.get("/healthz", NoParameters.class, NodeStatus.Health.class).withoutToken();
+
+    /** Succeeds while the node accepts requests. */
+    Endpoint<NoParameters, NodeStatus.Health> READINESS =
+            Endpoint.get("/readyz", NoParameters.class, NodeStatus.Health.class).withoutToken();
+
+    /** Metrics in the text format of Prometheus. */
+    Endpoint<NoParameters, String> METRICS =
+            Endpoint.get("/metrics", NoParameters.class, String.class)
+                    .as("text/plain")
+                    .withoutToken();
+
+    /** The OpenAPI document of all endpoints. */
+    Endpoint<NoParameters, String> OPENAPI =
+            Endpoint.get("/openapi.yaml", NoParameters.class, String.class)
+                    .as("application/yaml")
+                    .withoutToken();
+}

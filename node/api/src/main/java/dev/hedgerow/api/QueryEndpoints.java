@@ -1,0 +1,111 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.Endpoint.Site;
+import dev.hedgerow.api.schema.Constraint;
+import java.util.Optional;
+
+/** Cypher queries. */
+public interface QueryEndpoints {
+
+    /**
+     * Executes a Cypher query. A reading query sees one commit of the graph. A query that changes
+     * the graph needs the right to write: it begins at the newest commit of the branch {@code at},
+     * and its changes are one commit.
+     *
+     * <p>With {@code Accept: application/x-ndjson} the lines are {@code {"header": {…}}}, one array
+     * for each row, and {@code {"summary": {…}}}. A reading query then sends its rows while it
+     * runs: there is no limit unless {@code maxRows} is set, and the default of {@code timeoutMs}
+     * is its maximum. After an error the last line is {@code {"problem": {…}}}.
+     *
+     * <p>A node is {@code {"type", "key", "id", "properties"}}, an edge {@code {"type", "from",
+     * "to", "properties"}} with the keys of the nodes at its ends, a path {@code {"nodes": […],
+     * "edges": […]}}. A point is a list of its SRID and coordinates.
+     *
+     * <p>With {@code values=typed}, each value that JSON does not have is an object that names its
+     * type, also inside lists, maps and nodes: {@code {"$date": "2026-01-31"}}. The other types are
+     * {@code $datetime}, {@code $localdatetime}, {@code $time}, {@code $localtime}, {@code
+     * $duration}, {@code $decimal}, {@code $bytes} (base64), {@code $float} for {@code NaN} and
+     * infinity, {@code $point}, {@code $node}, {@code $edge} and {@code $path}. A map whose only
+     * name begins with {@code $} is inside {@code {"$map": …}}. Parameters have the same form,
+     * without bytes, nodes, edges and paths.
+     */
+    Endpoint<QueryInGraph, QueryResult> QUERY =
+            Endpoint.post("/v1/graphs/{graph}/query", QueryInGraph.class, QueryResult.class)
+                    .orAs(Endpoint.LINES, QueryResult.QueryLine.class)
+                    .orAs(Endpoint.LINES, Object[].class);
+
+    record QueryInGraph(String graph, ValueForm form, Query body) {}
+
+    /**
+     * Finds problems in the text of a query, and says what it would return. The query does not run.
+     */
+    Endpoint<CheckQueryRequest, QueryResult.Check> CHECK_QUERY =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/query/check",
+                            CheckQueryRequest.class,
+                            QueryResult.Check.class)
+                    .readOnly();
+
+    record CheckQueryRequest(String graph, Query.CheckQuery body) {}
+
+    /** The queries that run now, the oldest first. */
+    Endpoint<NoParameters, Query.RunningQueries> LIST_QUERIES =
+            Endpoint.get("/v1/queries", NoParameters.class, Query.RunningQueries.class)
+                    .at(Site.ALL_CELLS);
+
+    /**
+     * The queries that this node has run since its start, with their number, time, memory and last
+     * plan. Queries that differ only in values count together, and the text has {@code ?} for each
+     * value. The node keeps the 500 texts that took most time.
+     */
+    Endpoint<SlowQueriesRequest, Query.SlowQueries> SLOW_QUERIES =
+            Endpoint.get("/v1/queries/slow", SlowQueriesRequest.class, Query.SlowQueries.class)
+                    .at(Site.NODE);
+
+    /**
+     * The request of {@link #SLOW_QUERIES}.
+     *
+     * @param sort what comes first
+     */
+    record SlowQueriesRequest(
+            @Constraint(
+                            oneOf = {"total", "p99", "count", "memory"},
+                            byDefault = "total")
+                    Optional<String> sort,
+            PageRequest page) {}
+
+    /**
+     * Cancels a query. Its caller gets the problem {@code cancelled}. The query of another token
+     * needs the right to administer.
+     */
+    Endpoint<OfQuery, Query.RunningQueries.RunningQuery> CANCEL_QUERY =
+            Endpoint.delete(
+                            "/v1/queries/{id}",
+                            OfQuery.class,
+                            Query.RunningQueries.RunningQuery.class)
+                    .withoutKey()
+                    .at(Site.ALL_CELLS);
+
+    /**
+     * Names one query.
+     *
+     * @param id the id of a running query
+     */
+    record OfQuery(String id) {}
+
+    /**
+     * How values are written.
+     *
+     * @param numbers {@code safe} writes integers above 2^53 as strings
+     * @param values {@code typed} names the types of dates, decimals and other values
+     */
+    record ValueForm(
+            @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers,
+            @Constraint(
+                            oneOf = {"plain", "typed"},
+                            byDefault = "plain")
+                    Optional<String> values) {
+
+        public static final ValueForm PLAIN = new ValueForm(Optional.empty(), Optional.empty());
+    }
+}

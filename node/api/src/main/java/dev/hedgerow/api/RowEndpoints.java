@@ -1,0 +1,204 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.Constraint;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes and reads of nodes and edges. */
+public interface RowEndpoints {
+
+    /**
+     * Inserts, updates and deletes rows in one commit. If one row is invalid, nothing is written.
+     */
+    Endpoint<MutateRequest, WriteResult> MUTATE =
+            Endpoint.post("/v1/graphs/{graph}/mutate", MutateRequest.class, WriteResult.class);
+
+    record MutateRequest(String graph, Row.Mutate body) {}
+
+    /**
+     * Loads files in one commit. If one row is invalid, nothing is written. In a form, the fields
+     * {@code node}, {@code edge} and {@code rows} describe the files, and the parts {@code file}
+     * contain them. The file names connect both:
+     *
+     * <pre>{@code
+     * curl -F node=Airport=airports.csv -F edge=Route=flights.csv:from=origin,to=destination,flights=count \
+     *      -F file=@airports.csv -F file=@flights.csv http://127.0.0.1:7420/v1/graphs/flights/load
+     * }</pre>
+     *
+     * <p>With NDJSON, the body contains the rows, and the fields are query parameters.
+     *
+     * <p>{@code mode} applies to rows without an {@code op}. With {@code merge}, the default,
+     * missing properties keep their values. {@code replace} writes whole rows. {@code insert}
+     * refuses rows that exist. {@code sync} merges, and deletes the rows that the load does not
+     * contain, for each type in the load. Two rows for one node or edge are refused. With {@code
+     * preview=true} nothing is written, and {@code diff} lists the first 1,000 changes.
+     */
+    Endpoint<LoadInGraph, WriteResult> LOAD =
+            Endpoint.post("/v1/graphs/{graph}/load", LoadInGraph.class, WriteResult.class)
+                    .reading("multipart/form-data", LoadForm.class)
+                    .reading(Endpoint.LINES, Row.class)
+                    .withProgress();
+
+    /**
+     * The request of {@link #LOAD}.
+     *
+     * @param on a branch. Default: {@code main}.
+     */
+    record LoadInGraph(
+            String graph,
+            Optional<String> on,
+            @Constraint(max = 4096) Optional<String> message,
+            @Constraint(
+                            oneOf = {"merge", "replace", "insert", "sync"},
+                            byDefault = "merge")
+                    Optional<String> mode,
+            boolean preview) {}
+
+    /** Reads a node by its key. */
+    Endpoint<ShowNodeRequest, FindResult.NodeAt> SHOW_NODE =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/nodes/{type}/{key}",
+                    ShowNodeRequest.class,
+                    FindResult.NodeAt.class);
+
+    /**
+     * The request of {@link #SHOW_NODE}.
+     *
+     * @param key the key as text. A composite key is a JSON array. Nodes of a type without a key
+     *     have generated ids.
+     * @param at a view: a branch, a commit or a time. Default: {@code main}.
+     * @param numbers {@code safe} writes integers above 2^53 as strings
+     */
+    record ShowNodeRequest(
+            String graph,
+            String type,
+            String key,
+            Optional<String> at,
+            @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers) {}
+
+    /**
+     * Lists the commits that changed a node, newest first, each with the node before and after it.
+     */
+    Endpoint<NodeHistoryRequest, History.NodeHistory> NODE_HISTORY =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/nodes/{type}/{key}/history",
+                    NodeHistoryRequest.class,
+                    History.NodeHistory.class);
+
+    /**
+     * The request of {@link #NODE_HISTORY}.
+     *
+     * @param key the key as text, as for the node itself
+     * @param on a branch. Default: {@code main}.
+     */
+    record NodeHistoryRequest(
+            String graph, String type, String key, Optional<String> on, PageRequest page) {}
+
+    /**
+     * Finds nodes or edges of a type, or nodes of all types of an interface, by the values of
+     * properties. The rows are ordered by key. The search reads the store, at any view. An index
+     * over some of the properties makes it fast.
+     */
+    Endpoint<FindInGraph, FindResult.Page> FIND =
+            Endpoint.post("/v1/graphs/{graph}/find", FindInGraph.class, FindResult.Page.class)
+                    .readOnly();
+
+    /**
+     * The request of {@link #FIND}.
+     *
+     * @param numbers {@code safe} writes integers above 2^53 as strings
+     */
+    record FindInGraph(
+            String graph,
+            @Constraint(oneOf = {"plain", "safe"}) Optional<String> numbers,
+            FindResult.FindRequest body) {}
+
+    /**
+     * Searches nodes and edges by words and by meaning, at any view. All full-text indexes give one
+     * ranking, the vector indexes another, and reciprocal rank fusion combines them. A graph
+     * without such an index is an invalid request.
+     */
+    Endpoint<SearchInGraph, FindResult.SearchResult> SEARCH =
+            Endpoint.post(
+                            "/v1/graphs/{graph}/search",
+                            SearchInGraph.class,
+                            FindResult.SearchResult.class)
+                    .readOnly();
+
+    record SearchInGraph(
+            String graph, QueryEndpoints.ValueForm form, FindResult.SearchRequest body) {}
+
+    /** Lists the rows that differ between two views. */
+    Endpoint<DiffRequest, History.Diff> DIFF =
+            Endpoint.get("/v1/graphs/{graph}/diff", DiffRequest.class, History.Diff.class);
+
+    /**
+     * The request of {@link #DIFF}.
+     *
+     * @param from a view
+     * @param to a view, {@code main} when absent
+     */
+    record DiffRequest(String graph, String from, Optional<String> to, Selection selection) {}
+
+    /**
+     * Lists the commits of a branch after a commit, oldest first, with the changed rows. Commits
+     * are never split. {@code after} is a commit; without it, the feed starts at the first one.
+     */
+    Endpoint<FeedRequest, History.Feed> FEED =
+            Endpoint.get("/v1/graphs/{graph}/feed", FeedRequest.class, History.Feed.class);
+
+    /**
+     * The request of {@link #FEED}.
+     *
+     * @param on a branch. Default: {@code main}.
+     * @param waitMs the maximum time to wait for a first commit
+     */
+    record FeedRequest(
+            String graph,
+            Optional<String> on,
+            @Constraint(min = 0, max = 30_000, byDefault = "0") int waitMs,
+            PageRequest page) {}
+
+    /**
+     * Selects a page of changes. The counts of the response have all changes.
+     *
+     * @param type lists only rows of this node or edge type
+     * @param op lists only changes of this kind
+     * @param limit the maximum number of listed changes
+     * @param after {@code next} of the previous page
+     */
+    record Selection(
+            Optional<String> type,
+            @Constraint(oneOf = {"insert", "update", "delete"}) Optional<String> op,
+            @Constraint(min = 0, max = 10_000, byDefault = "100") int limit,
+            Optional<String> after) {
+
+        /** The first changes of all types and kinds. */
+        public static Selection first(int limit) {
+            return new Selection(Optional.empty(), Optional.empty(), limit, Optional.empty());
+        }
+    }
+
+    /**
+     * The fields of a form for {@link #LOAD}.
+     *
+     * @param preview previews the load. Nothing is written.
+     * @param nulls words for null in CSV files, separated by commas. An empty field is always null.
+     * @param node such as {@code Airport=airports.csv}
+     * @param edge such as {@code Route=flights.csv:from=origin,to=destination,flights=count}
+     * @param rows the names of JSONL files
+     */
+    record LoadForm(
+            Optional<String> on,
+            Optional<String> message,
+            @Constraint(
+                            oneOf = {"merge", "replace", "insert", "sync"},
+                            byDefault = "merge")
+                    Optional<String> mode,
+            Optional<Boolean> preview,
+            Optional<String> nulls,
+            Optional<List<String>> node,
+            Optional<List<String>> edge,
+            Optional<List<String>> rows,
+            List<byte[]> file) {}
+}

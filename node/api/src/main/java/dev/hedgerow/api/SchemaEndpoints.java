@@ -1,0 +1,57 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.Endpoint.Site;
+import java.util.Optional;
+
+/** Schemas and their migrations. */
+public interface SchemaEndpoints {
+
+    /** Shows the schema of a view. {@code Accept: text/plain} gets only its text. */
+    Endpoint<ShowSchemaRequest, Schema> SHOW_SCHEMA =
+            Endpoint.get("/v1/graphs/{graph}/schema", ShowSchemaRequest.class, Schema.class)
+                    .orAs("text/plain", String.class);
+
+    /**
+     * The request of {@link #SHOW_SCHEMA}.
+     *
+     * @param at a view: a branch, a commit or a time. Default: {@code main}.
+     * @param counts whether the answer has the number of nodes or edges of each type, and for an
+     *     open graph the types in use
+     */
+    record ShowSchemaRequest(String graph, Optional<String> at, boolean counts) {}
+
+    /** Plans the migration of a branch to a schema. Changes nothing. */
+    Endpoint<SchemaRequest, Schema.Plan> PLAN_SCHEMA =
+            Endpoint.post("/v1/graphs/{graph}/schema/plan", SchemaRequest.class, Schema.Plan.class)
+                    .readOnly();
+
+    record SchemaRequest(String graph, Schema.ChangeSchema body) {}
+
+    /**
+     * Migrates a branch to a schema, as an operation. Reads and writes continue. If the migration
+     * is impossible, the response is the problem {@code schema_invalid} with the reasons. The
+     * status is 200 if the branch already follows this schema.
+     */
+    Endpoint<SchemaRequest, Schema.Plan> APPLY_SCHEMA =
+            Endpoint.post("/v1/graphs/{graph}/schema/apply", SchemaRequest.class, Schema.Plan.class)
+                    .withStatus(202, 200);
+
+    /**
+     * Plans the migration of the main branches of many graphs, a page at a time, and groups them by
+     * plan. Changes nothing.
+     */
+    Endpoint<Schema.ChangeGraphs, Schema.GraphPlans> PLAN_SCHEMAS =
+            Endpoint.post("/v1/schema/plan", Schema.ChangeGraphs.class, Schema.GraphPlans.class)
+                    .readOnly()
+                    .at(Site.ALL_CELLS);
+
+    /**
+     * Migrates the main branches of all graphs whose names match, one after the other, as one
+     * operation. A graph that cannot be migrated does not stop the others. The output of the
+     * operation has the numbers of graphs, and the failures by reason. After a cancellation, a
+     * further request continues with the remaining graphs.
+     */
+    Endpoint<Schema.ChangeGraphs, Operation> APPLY_SCHEMAS =
+            Endpoint.post("/v1/schema/apply", Schema.ChangeGraphs.class, Operation.class)
+                    .withStatus(202);
+}

@@ -1,0 +1,55 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.Endpoint.Site;
+import java.util.Optional;
+
+/** Databases and directories that graphs are kept equal to. */
+public interface SourceEndpoints {
+
+    /** The sources of the graphs that the token sees. */
+    Endpoint<ListSourcesRequest, Source.Page> LIST_SOURCES =
+            Endpoint.get("/v1/sources", ListSourcesRequest.class, Source.Page.class)
+                    .at(Site.ALL_CELLS);
+
+    /**
+     * The request of {@link #LIST_SOURCES}.
+     *
+     * @param graph only that of this graph
+     */
+    record ListSourcesRequest(Optional<String> graph, PageRequest page) {}
+
+    /**
+     * Reads the catalog or the files, and proposes a mapping and a schema. Needs the right to
+     * administer all graphs.
+     */
+    Endpoint<Source.Upstream, Source.Plan> PLAN_SOURCE =
+            Endpoint.post("/v1/sources/plan", Source.Upstream.class, Source.Plan.class)
+                    .readOnly()
+                    .at(Site.NODE);
+
+    /** The source with its freshness, last failure and mapping. */
+    Endpoint<OfGraph, Source> SHOW_SOURCE =
+            Endpoint.get("/v1/graphs/{graph}/source", OfGraph.class, Source.class);
+
+    /**
+     * Gives a typed graph a source, which is {@code stale} until its first load is merged. Needs
+     * the right to administer all graphs.
+     */
+    Endpoint<AddSourceRequest, Source> ADD_SOURCE =
+            Endpoint.put("/v1/graphs/{graph}/source", AddSourceRequest.class, Source.class);
+
+    record AddSourceRequest(String graph, Source.AddSource body) {}
+
+    /**
+     * {@code touch} needs the right to write to main, and the other actions the right to
+     * administer. A snapshot follows in the background.
+     */
+    Endpoint<ChangeSourceRequest, Source> CHANGE_SOURCE =
+            Endpoint.post("/v1/graphs/{graph}/source", ChangeSourceRequest.class, Source.class);
+
+    record ChangeSourceRequest(String graph, Source.ChangeSource body) {}
+
+    /** Removes the source. The graph keeps its rows, and other writers can change them. */
+    Endpoint<OfGraph, Source.Removed> REMOVE_SOURCE =
+            Endpoint.delete("/v1/graphs/{graph}/source", OfGraph.class, Source.Removed.class);
+}
