@@ -63,7 +63,6 @@
     <harness>${maven.multiModuleProjectDirectory}/testing/harness</harness>
     <dep.awssdk>2.54.15</dep.awssdk>
     <dep.elytron>2.6.4.Final</dep.elytron>
-    <dep.esbuild>0.25.10</dep.esbuild>
     <dep.errorprone>2.50.0</dep.errorprone>
     <dep.nullaway>0.14.3</dep.nullaway>
     <dep.junit>6.1.3</dep.junit>
@@ -377,6 +376,31 @@
                 <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${dep.nullaway}</version></path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- a jar of sources and one of Javadoc beside each jar; ./hedgerow jars -->
+    <profile>
+      <id>jars</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <!-- a module is used only through its root package -->
+              <excludePackageNames>dev.hedgerow.${project.artifactId}.*</excludePackageNames>
+              <doclint>all,-missing</doclint>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <quiet>true</quiet>
+            </configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
           </plugin>
         </plugins>
       </build>

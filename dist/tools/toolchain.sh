@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# Finds JDK 25 and Maven for ./hedgerow, which defines $root, say and die. What the machine lacks is
+# Finds JDK 25, Maven and Node.js for ./hedgerow, which defines $root, say and die. What the machine lacks is
 # installed into .toolchain: from conda-forge if micromamba is on the path, otherwise from its maker.
 # Nothing is used before its checksum is verified.
 
@@ -7,10 +7,12 @@ toolchain=$root/.toolchain
 
 conda_jdk='openjdk==25.0.2=h1602c4f_26[sha256=703aa71462f1b7b8804e1ba6f2663073c47808c693e8a912eb0ce3191ebe90fb]'
 conda_maven='maven==3.9.16=ha770c72_0[sha256=47251ad1bf1dd44ecc72f088ef12423af355eea717f92236708608b5809b3c61]'
+conda_node='nodejs==22.22.3=h273caaf_0[sha256=9516dbc3101c01d319286f4d8c51623b9ff7484614aafa66edcb35eccfef0b85]'
 temurin_release=https://github.com/adoptium/temurin25-binaries/releases/download/jdk-25.0.3%2B9
 temurin_version=25.0.3_9
 maven_archive=https://archive.apache.org/dist/maven/maven-3/3.9.16/binaries/apache-maven-3.9.16-bin.tar.gz
 maven_sha256=80ffca22aed9e8b9713a232f3394fd81d7f20322df75efdb2b047dbd3e3a23bb
+node_release=https://nodejs.org/dist/v22.20.0/node-v22.20.0
 
 is_jdk_25() {
     [[ -x $1/bin/javac ]] && grep -qs '^JAVA_VERSION="25[."]' "$1/release"
@@ -45,7 +47,7 @@ require_jdk() {
     if is_jdk_25 "${JAVA_HOME:-}" || find_jdk is_patched || find_jdk is_jdk_25; then
         return
     fi
-    if can_use_conda; then install_from_conda conda-jdk "$conda_jdk"; else install_temurin; fi
+    if can_use_conda; then install_from_conda conda-jdk "$conda_jdk" --no-deps; else install_temurin; fi
     find_jdk is_jdk_25 || die "the JDK in $toolchain is incomplete: delete the directory and try again"
 }
 
@@ -69,7 +71,7 @@ find_maven() {
 require_maven() {
     if ! find_maven; then
         if can_use_conda; then
-            install_from_conda conda-maven "$conda_maven"
+            install_from_conda conda-maven "$conda_maven" --no-deps
         else
             install_archive maven "$maven_archive" "$maven_sha256"
         fi
@@ -78,18 +80,40 @@ require_maven() {
     trust_system_authorities
 }
 
-# A JDK of ours has its own trust store, but a proxy's authority is only in that of the machine.
+has_node() {
+    command -v npm >/dev/null && node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null
+}
+
+# Puts Node.js 20 or later and its npm on the path.
+require_node() {
+    local bundle
+    has_node && return
+    export PATH=$toolchain/node/bin:$PATH
+    if [[ -z ${NODE_EXTRA_CA_CERTS:-} ]] && bundle=$(system_authorities); then
+        export NODE_EXTRA_CA_CERTS=$bundle
+    fi
+    has_node && return
+    if can_use_conda; then install_from_conda node "$conda_node"; else install_node; fi
+    hash -r
+    has_node || die "the Node.js in $toolchain does not start: delete the directory and try again"
+}
+
+# Prints the file with the certificate authorities of the machine, or fails. A JDK or Node.js of ours
+# has its own, but a proxy's authority is only in this file.
+system_authorities() {
+    local bundle
+    for bundle in "${SSL_CERT_FILE:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt; do
+        [[ -r $bundle ]] && printf '%s\n' "$bundle" && return
+    done
+    return 1
+}
+
 trust_system_authorities() {
     local bundle
     [[ $JAVA_HOME == "$toolchain"/* ]] || return 0
-    for bundle in "${SSL_CERT_FILE:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt; do
-        if [[ -r $bundle ]]; then
-            [[ $toolchain/trusted -nt $bundle ]] ||
-                "$JAVA_HOME/bin/java" "$root/dist/tools/ImportAuthorities.java" "$bundle"
-            touch "$toolchain/trusted"
-            return
-        fi
-    done
+    bundle=$(system_authorities) || return 0
+    [[ $toolchain/trusted -nt $bundle ]] || "$JAVA_HOME/bin/java" "$root/dist/tools/ImportAuthorities.java" "$bundle"
+    touch "$toolchain/trusted"
 }
 
 # The pinned builds are for Linux on x86-64.
@@ -97,13 +121,14 @@ can_use_conda() {
     [[ $(uname -sm) == 'Linux x86_64' ]] && command -v micromamba >/dev/null
 }
 
-# Installs the package $2 into the directory $1. micromamba verifies the checksum in the spec.
+# Installs the package $2 into the directory $1, with further options for micromamba. It verifies the
+# checksum in the spec, and for dependencies those in the channel's index.
 install_from_conda() {
     say "installing ${2%%\[*} from conda-forge into $toolchain/$1"
     rm -rf "${toolchain:?}/$1" "$toolchain/trusted"
     local output
     output=$(MAMBA_ROOT_PREFIX=$toolchain/micromamba CONDA_PKGS_DIRS=$toolchain/micromamba/pkgs \
-        micromamba create --yes --no-deps --channel conda-forge --prefix "$toolchain/$1" "$2" 2>&1) || {
+        micromamba create --yes "${@:3}" --channel conda-forge --prefix "$toolchain/$1" "$2" 2>&1) || {
         printf '%s\n' "$output" >&2
         rm -rf "${toolchain:?}/$1"
         die "micromamba could not install ${2%%\[*}: check the network, or install it yourself"
@@ -122,6 +147,17 @@ install_temurin() {
     sum=$(download "$url.sha256.txt") || exit
     rm -f "$toolchain/trusted"
     install_archive temurin "$url" "${sum%% *}"
+}
+
+install_node() {
+    local platform sum
+    case $(uname -sm) in
+        'Linux x86_64') platform=linux-x64 sum=eeaccb0378b79406f2208e8b37a62479c70595e20be6b659125eb77dd1ab2a29 ;;
+        'Linux aarch64') platform=linux-arm64 sum=4181609e03dcb9880e7e5bf956061ecc0503c77a480c6631d868cb1f65a2c7dd ;;
+        'Darwin arm64') platform=darwin-arm64 sum=cc04a76a09f79290194c0646f48fec40354d88969bec467789a5d55dd097f949 ;;
+        *) die "there is no Node.js for $(uname -sm) to download: install version 20 or later, with npm" ;;
+    esac
+    install_archive node "$node_release-$platform.tar.gz" "$sum"
 }
 
 # Unpacks the archive at $2 into the directory $1, if its SHA-256 is $3.
@@ -148,5 +184,5 @@ download() {
         wget --quiet -O - "$1"
     else
         die "downloading $1 needs curl, wget or micromamba: install one of them"
-    fi || die "could not download $1: check the network, or install JDK 25 and Maven yourself"
+    fi || die "could not download $1: check the network, or install JDK 25, Maven and Node.js yourself"
 }

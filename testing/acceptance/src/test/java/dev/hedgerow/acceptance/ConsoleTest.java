@@ -229,14 +229,4 @@ final class ConsoleTest {
         assertThat(output(program("npm").toString(), "run", "check"))
                 .contains("All matched files use Prettier code style!");
     }
-
-    /** Otherwise the build would bundle other libraries than the lock file names. */
-    @Test
-    @SystemTier
-    void copiesOfLibrariesAreThoseThatTheLockFileNames() throws IOException, InterruptedException {
-        Path made = folder.resolve("vendor");
-        var _ = output(program("node").toString(), "vendor.js", made.toString());
-
-        assertThat(output("diff", "-r", "vendor", made.toString())).isEmpty();
-    }
 }

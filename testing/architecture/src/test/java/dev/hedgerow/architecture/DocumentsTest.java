@@ -23,8 +23,7 @@ final class DocumentsTest {
     private static final Pattern RELATIVE_LINK =
             Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-    private static final Pattern NOT_OURS =
-            Pattern.compile("target|node_modules|vendor|\\.(?!github).+");
+    private static final Pattern NOT_OURS = Pattern.compile("target|node_modules|\\.(?!github).+");
 
     @Test
     void readmeHasAtMost900Words() throws IOException {
