@@ -29,7 +29,9 @@ async function licence(folder) {
     return `${name} ${version} (${license})\n\n${text.replaceAll("\r", "").trim()}\n`;
 }
 
-const folders = Object.keys(metafile.inputs).flatMap((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []);
+const folders = Object.keys(metafile.inputs).flatMap(
+    (file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? [],
+);
 const licences = await Promise.all([...new Set(folders)].sort().map(licence));
 await mkdir(`${CLASSES}/META-INF`, { recursive: true });
 await writeFile(`${CLASSES}/META-INF/LICENCES.txt`, licences.join(`\n${"-".repeat(100)}\n\n`));
