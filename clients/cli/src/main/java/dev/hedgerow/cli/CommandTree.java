@@ -82,7 +82,7 @@ final class CommandTree {
     private static CommandLine build(Options options, Session session, List<String> names) {
         Terminal terminal = session.terminal();
         CommandLine root = new CommandLine(options);
-        var binder = new SubcommandBinder(session.current());
+        var binder = new SubcommandBinder(session);
         for (String name : names) {
             CommandLine command = binder.add(root, name, holder(name, options, session, root));
             groupsBelow(name, session).forEach(group -> binder.addGroup(command, group));

@@ -1,5 +1,6 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.client.http.ResponseLines;
 import dev.hedgerow.client.http.Transport;
 import java.io.InputStream;
@@ -16,10 +17,10 @@ public final class Export implements AutoCloseable {
         this.lines = lines;
     }
 
-    static Export open(Transport transport, String path) {
+    static <Q> Export open(Transport transport, Endpoint<Q, ?> endpoint, Q request) {
         HttpResponse<InputStream> response =
                 transport.stream(
-                        transport.request(path).GET().header("Accept", "application/x-ndjson"));
+                        transport.request(endpoint, request).header("Accept", Endpoint.LINES));
         String commit = Transport.header(response, "Hedgerow-Commit").orElse("");
         return new Export(commit, new ResponseLines("The export", response));
     }

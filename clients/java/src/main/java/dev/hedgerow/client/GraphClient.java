@@ -1,27 +1,75 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.ArchiveEndpoints;
+import dev.hedgerow.api.ArchiveEndpoints.ExportRequest;
+import dev.hedgerow.api.ArchiveEndpoints.StartExportRequest;
+import dev.hedgerow.api.BranchEndpoints;
+import dev.hedgerow.api.BranchEndpoints.ChangeBranchRequest;
+import dev.hedgerow.api.BranchEndpoints.CreateBranchRequest;
+import dev.hedgerow.api.BranchEndpoints.CreateTagRequest;
+import dev.hedgerow.api.BranchEndpoints.ListCommitsRequest;
+import dev.hedgerow.api.BranchEndpoints.OfBranch;
+import dev.hedgerow.api.BranchEndpoints.OfTag;
+import dev.hedgerow.api.BranchEndpoints.PageOfGraph;
+import dev.hedgerow.api.BranchEndpoints.RevertToRequest;
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.GraphEndpoints.ForkGraphRequest;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.MergeInGraph;
+import dev.hedgerow.api.MergeEndpoints.PickRequest;
+import dev.hedgerow.api.MergeEndpoints.PreviewMergeRequest;
+import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
+import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.api.Release;
+import dev.hedgerow.api.ReleaseEndpoints;
+import dev.hedgerow.api.ReleaseEndpoints.ChangeReleaseRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.CloseReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
+import dev.hedgerow.api.ReviewEndpoints.MergeReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.OfReview;
+import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.DiffRequest;
+import dev.hedgerow.api.RowEndpoints.FeedRequest;
+import dev.hedgerow.api.RowEndpoints.FindInGraph;
+import dev.hedgerow.api.RowEndpoints.MutateRequest;
+import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
+import dev.hedgerow.api.RowEndpoints.SearchInGraph;
+import dev.hedgerow.api.RowEndpoints.Selection;
+import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
+import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.ExportArchive;
 import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.LongRunningCall;
-import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
 import java.io.FileNotFoundException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -29,7 +77,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Client for one graph. A view is a branch, a commit or a time. A branch is a name. */
 public final class GraphClient {
-    private static final int REVIEWS = 1_000;
 
     private final Transport transport;
     private final String graph;
@@ -46,11 +93,11 @@ public final class GraphClient {
     }
 
     public Graph show() {
-        return transport.get(path(""), Graph.class);
+        return transport.call(GraphEndpoints.SHOW_GRAPH, new OfGraph(graph));
     }
 
     public Schema schema(Optional<String> at) {
-        return transport.get(Paths.graph(graph, "/schema").with("at", at).toString(), Schema.class);
+        return transport.call(SchemaEndpoints.SHOW_SCHEMA, new ShowSchemaRequest(graph, at, false));
     }
 
     /**
@@ -58,56 +105,52 @@ public final class GraphClient {
      * nothing.
      */
     public Schema.Plan planSchema(Schema.ChangeSchema requested) {
-        return transport.post(path("/schema/plan"), requested, null, Schema.Plan.class);
+        return transport.call(SchemaEndpoints.PLAN_SCHEMA, new SchemaRequest(graph, requested));
     }
 
     /** Starts the migration of a branch to the schema. Returns no operation if nothing changes. */
     public Schema.Plan applySchema(Schema.ChangeSchema requested) {
-        return transport.post(path("/schema/apply"), requested, null, Schema.Plan.class);
+        return transport.call(SchemaEndpoints.APPLY_SCHEMA, new SchemaRequest(graph, requested));
     }
 
     /** The branches, ordered by name. */
     public List<History.Branch> branches() {
-        return transport.get(path("/branches"), History.Branches.class).branches();
+        return transport
+                .call(BranchEndpoints.LIST_BRANCHES, new PageOfGraph(graph, PageRequest.FIRST))
+                .branches();
     }
 
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
         var body = new History.CreateBranch(name, Optional.of(from));
-        return transport.post(path("/branches"), body, null, History.Branch.class);
+        return transport.call(BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(graph, body));
     }
 
     public History.Branch deleteBranch(String name) {
-        String path = path("/branches/" + Paths.segment(name));
-        return transport.delete(path, null, History.Branch.class);
+        return transport.call(BranchEndpoints.DELETE_BRANCH, new OfBranch(graph, name));
     }
 
     /** All tags, ordered by name. */
     public List<History.Tag> tags() {
-        var all = new ArrayList<History.Tag>();
-        Optional<String> after = Optional.empty();
-        do {
-            Paths path = Paths.graph(graph, "/tags").with("after", after);
-            History.Tags page = transport.get(path.toString(), History.Tags.class);
-            all.addAll(page.tags());
-            after = page.next();
-        } while (after.isPresent());
-        return all;
+        return transport
+                .pages(BranchEndpoints.LIST_TAGS, page -> new PageOfGraph(graph, page))
+                .stream()
+                .flatMap(page -> page.tags().stream())
+                .toList();
     }
 
     public History.Tag createTag(History.CreateTag tag) {
-        return transport.post(path("/tags"), tag, null, History.Tag.class);
+        return transport.call(BranchEndpoints.CREATE_TAG, new CreateTagRequest(graph, tag));
     }
 
     public History.DeletedTag deleteTag(String name) {
-        return transport.delete(
-                path("/tags/" + Paths.segment(name)), null, History.DeletedTag.class);
+        return transport.call(BranchEndpoints.DELETE_TAG, new OfTag(graph, name));
     }
 
     /** Sets whether only merges of reviews, and administrators, can change a branch. */
     public History.Branch protectBranch(String name, History.ChangeBranch rules) {
-        String path = path("/branches/" + Paths.segment(name));
-        return transport.put(path, rules, History.Branch.class);
+        return transport.call(
+                BranchEndpoints.CHANGE_BRANCH, new ChangeBranchRequest(graph, name, rules));
     }
 
     /** The stored queries of the graph, and {@code .gq} files. */
@@ -117,37 +160,37 @@ public final class GraphClient {
 
     /** The history of a branch, newest first. */
     public History.Log log(String branch, Optional<Integer> limit, Optional<String> after) {
-        Paths path =
-                Paths.graph(graph, "/commits")
-                        .with("on", Optional.of(branch))
-                        .with("limit", limit)
-                        .with("after", after);
-        return transport.get(path.toString(), History.Log.class);
+        return transport.call(
+                BranchEndpoints.LIST_COMMITS,
+                new ListCommitsRequest(graph, Optional.of(branch), PageRequest.of(limit, after)));
     }
 
     /** A node by its key. A composite key is a JSON array. */
     public FindResult.NodeAt node(String type, String key, Optional<String> at) {
-        String rest = "/nodes/" + Paths.segment(type) + "/" + Paths.segment(key);
-        return transport.get(
-                Paths.graph(graph, rest).with("at", at).toString(), FindResult.NodeAt.class);
+        return transport.call(
+                RowEndpoints.SHOW_NODE,
+                new ShowNodeRequest(graph, type, key, at, Optional.empty()));
     }
 
     /** The commits that changed a node, newest first. */
     public History.NodeHistory history(
             String type, String key, String branch, Optional<Integer> limit) {
-        String rest = "/nodes/" + Paths.segment(type) + "/" + Paths.segment(key) + "/history";
-        Paths path = Paths.graph(graph, rest).with("on", Optional.of(branch)).with("limit", limit);
-        return transport.get(path.toString(), History.NodeHistory.class);
+        var page = PageRequest.of(limit, Optional.empty());
+        return transport.call(
+                RowEndpoints.NODE_HISTORY,
+                new NodeHistoryRequest(graph, type, key, Optional.of(branch), page));
     }
 
     /** A page of rows by values of their properties. */
     public FindResult.Page find(FindResult.FindRequest requested) {
-        return transport.post(path("/find"), requested, null, FindResult.Page.class);
+        return transport.call(
+                RowEndpoints.FIND, new FindInGraph(graph, Optional.empty(), requested));
     }
 
     /** The nodes and edges that best match some words, or their meaning. */
     public FindResult.SearchResult search(FindResult.SearchRequest requested) {
-        return transport.post(path("/search"), requested, null, FindResult.SearchResult.class);
+        return transport.call(
+                RowEndpoints.SEARCH, new SearchInGraph(graph, ValueForm.PLAIN, requested));
     }
 
     /** Writes all rows as one commit, or none of them. */
@@ -168,17 +211,20 @@ public final class GraphClient {
                         Optional.empty(),
                         message,
                         Optional.empty());
-        return transport.post(path("/mutate"), body, key, WriteResult.class);
+        return transport.call(RowEndpoints.MUTATE, new MutateRequest(graph, body), key);
     }
 
     /** Sends files, which are loaded as one commit or not at all. */
     public WriteResult load(Load load, Load.Listener listener) {
-        return load.send(transport, path("/load"), listener);
+        return load.send(transport, graph, listener);
     }
 
     /** Exports all nodes and edges of a view. The caller closes the stream. */
     public Export export(Optional<String> at) {
-        return Export.open(transport, Paths.graph(graph, "/export").with("at", at).toString());
+        return Export.open(
+                transport,
+                ArchiveEndpoints.EXPORT,
+                new ExportRequest(graph, at, Optional.empty(), Optional.empty()));
     }
 
     /**
@@ -189,22 +235,24 @@ public final class GraphClient {
      * @param progress receives the bytes so far
      */
     public String export(Optional<String> at, String format, Path folder, LongConsumer progress) {
-        var path = Paths.graph(graph, "/export").with("at", at).with("format", Optional.of(format));
-        return ExportArchive.download(transport, path.toString(), folder, progress);
+        var request = new ExportRequest(graph, at, Optional.empty(), Optional.of(format));
+        return ExportArchive.download(transport, request, folder, progress);
     }
 
     /** Starts an export that the node writes to S3, or to a directory of its machine. */
     public Operation startExport(Graph.StartExport export) {
-        return transport.post(path("/export"), export, null, Operation.class);
+        return transport.call(ArchiveEndpoints.START_EXPORT, new StartExportRequest(graph, export));
     }
 
     public QueryResult query(Query query) {
-        return transport.post(path("/query"), query, null, QueryResult.class);
+        return transport.call(
+                QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
     }
 
     /** Runs a query whose rows are read while the node computes them; the caller closes it. */
     public QueryRows rows(Query query) {
-        return QueryRows.open(transport, path("/query"), query);
+        return QueryRows.open(
+                transport, QueryEndpoints.QUERY, new QueryInGraph(graph, ValueForm.PLAIN, query));
     }
 
     /** Previews a merge. Changes nothing. */
@@ -217,7 +265,7 @@ public final class GraphClient {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty());
-        return transport.post(path("/merge/preview"), body, null, History.MergePreview.class);
+        return transport.call(MergeEndpoints.PREVIEW_MERGE, new PreviewMergeRequest(graph, body));
     }
 
     /**
@@ -225,18 +273,19 @@ public final class GraphClient {
      * there were none.
      */
     public WriteResult unify(History.Unify unify) {
-        return transport.post(path("/merge/unify"), unify, null, WriteResult.class);
+        return transport.call(
+                MergeEndpoints.UNIFY_DUPLICATES, new UnifyDuplicatesRequest(graph, unify));
     }
 
     /** Fails with {@code merge_conflict}, which lists the conflicts that need a resolution. */
     public WriteResult merge(History.Merge merge) {
-        return transport.post(path("/merge"), merge, null, WriteResult.class);
+        return transport.call(MergeEndpoints.MERGE, new MergeInGraph(graph, merge));
     }
 
     /** The same for a merge that may take long. */
     public WriteResult merge(History.Merge merge, Consumer<Operation.Progress> progress) {
-        var request = transport.withKey(transport.request(path("/merge")), null);
-        return LongRunningCall.await(transport, Transport.posting(request, merge), progress);
+        return LongRunningCall.await(
+                transport, MergeEndpoints.MERGE, new MergeInGraph(graph, merge), progress);
     }
 
     /**
@@ -244,28 +293,22 @@ public final class GraphClient {
      * nothing and lists the first changes.
      */
     public WriteResult revertTo(History.RevertTo revert, Consumer<Operation.Progress> progress) {
-        var request = transport.withKey(transport.request(path("/revert-to")), null);
-        return LongRunningCall.await(transport, Transport.posting(request, revert), progress);
+        return LongRunningCall.await(
+                transport, BranchEndpoints.REVERT_TO, new RevertToRequest(graph, revert), progress);
     }
 
     /** The ways to apply one commit to a branch. */
     public enum Pick {
         /** Undoes it. */
-        REVERT("/revert"),
+        REVERT,
         /** Repeats it. */
-        CHERRY_PICK("/cherry-pick");
-
-        private final String path;
-
-        Pick(String path) {
-            this.path = path;
-        }
+        CHERRY_PICK
     }
 
     /** Reverts or cherry-picks a commit. Fails with {@code merge_conflict} like a merge. */
     public WriteResult pick(Pick kind, History.Pick pick, Consumer<Operation.Progress> progress) {
-        var request = transport.withKey(transport.request(path(kind.path)), null);
-        return LongRunningCall.await(transport, Transport.posting(request, pick), progress);
+        var endpoint = kind == Pick.REVERT ? MergeEndpoints.REVERT : MergeEndpoints.CHERRY_PICK;
+        return LongRunningCall.await(transport, endpoint, new PickRequest(graph, pick), progress);
     }
 
     /** Previews a revert or cherry-pick. Changes nothing. */
@@ -273,26 +316,31 @@ public final class GraphClient {
         var body =
                 new History.PreviewPick(
                         commit, Optional.of(branch), Optional.empty(), Optional.empty());
-        return transport.post(path(kind.path + "/preview"), body, null, History.MergePreview.class);
+        var endpoint =
+                kind == Pick.REVERT
+                        ? MergeEndpoints.PREVIEW_REVERT
+                        : MergeEndpoints.PREVIEW_CHERRY_PICK;
+        return transport.call(endpoint, new PreviewPickRequest(graph, body));
     }
 
     /** Creates an independent graph with the schema and the rows of a view. */
     public WriteResult fork(History.Fork fork, Consumer<Operation.Progress> progress) {
-        var request = transport.withKey(transport.request(path("/fork")), null);
-        return LongRunningCall.await(transport, Transport.posting(request, fork), progress);
+        return LongRunningCall.await(
+                transport, GraphEndpoints.FORK_GRAPH, new ForkGraphRequest(graph, fork), progress);
     }
 
     /** The lines of a dump of the graph with its history. The caller closes the stream. */
     public Export dump() {
-        return Export.open(transport, path("/dump"));
+        return Export.open(transport, GraphEndpoints.DUMP_GRAPH, new OfGraph(graph));
     }
 
     /** Creates this graph from a file with the lines of a {@link #dump}. */
     public Graph loadDump(Path file) throws FileNotFoundException {
-        return transport.put(
-                path("/dump"),
-                BodyPublishers.ofFile(file),
-                "application/octet-stream",
+        return transport.write(
+                transport
+                        .request(GraphEndpoints.LOAD_DUMP, new OfGraph(graph))
+                        .header("Content-Type", Endpoint.BYTES)
+                        .PUT(BodyPublishers.ofFile(file)),
                 Graph.class);
     }
 
@@ -301,39 +349,39 @@ public final class GraphClient {
         var body =
                 new Review.OpenReview(
                         from, Optional.of(into), Optional.empty(), Optional.of(message));
-        return transport.post(path("/reviews"), body, null, Review.class);
+        return transport.call(ReviewEndpoints.OPEN_REVIEW, new OpenReviewRequest(graph, body));
     }
 
     /** The newest requests to merge a branch. */
     public List<Review> reviews() {
-        Paths path = Paths.graph(graph, "/reviews").with("limit", Optional.of(REVIEWS));
-        return transport.get(path.toString(), Review.Reviews.class).reviews();
+        var request =
+                new ListReviewsRequest(
+                        graph, Optional.empty(), PageRequest.first(PageRequest.LIMIT_MAX));
+        return transport.call(ReviewEndpoints.LIST_REVIEWS, request).reviews();
     }
 
     public Review review(String id) {
-        return transport.get(path("/reviews/" + Paths.segment(id)), Review.class);
+        return transport.call(ReviewEndpoints.SHOW_REVIEW, new OfReview(graph, id));
     }
 
     /** The first changes that the merge of a review would make, with its decisions. */
     public History.Diff reviewChanges(String id, int limit) {
-        Paths path =
-                Paths.graph(graph, "/reviews/" + Paths.segment(id) + "/changes")
-                        .with("limit", Optional.of(limit));
-        return transport.get(path.toString(), History.Diff.class);
+        return transport.call(
+                ReviewEndpoints.LIST_REVIEW_CHANGES,
+                new ListReviewChangesRequest(graph, id, Selection.first(limit)));
     }
 
     /** A page of the conflicts of a review, each with its decision. */
     public Review.Conflicts reviewConflicts(String id, Optional<String> after) {
-        Paths path =
-                Paths.graph(graph, "/reviews/" + Paths.segment(id) + "/conflicts")
-                        .with("after", after);
-        return transport.get(path.toString(), Review.Conflicts.class);
+        return transport.call(
+                ReviewEndpoints.LIST_REVIEW_CONFLICTS,
+                new ListReviewConflictsRequest(graph, id, PageRequest.of(Optional.empty(), after)));
     }
 
     /** Stores decisions about conflicts of a review. */
     public Review decideReview(String id, Review.DecideReview decisions) {
-        return transport.put(
-                path("/reviews/" + Paths.segment(id) + "/resolutions"), decisions, Review.class);
+        return transport.call(
+                ReviewEndpoints.DECIDE_REVIEW, new DecideReviewRequest(graph, id, decisions));
     }
 
     /**
@@ -342,15 +390,16 @@ public final class GraphClient {
      * @param reason for its author; may be empty
      */
     public Review closeReview(String id, String reason) {
-        String path = path("/reviews/" + Paths.segment(id) + "/close");
-        return transport.post(
-                path, new Review.CloseReview(Optional.of(reason)), null, Review.class);
+        var body = Optional.of(new Review.CloseReview(Optional.of(reason)));
+        return transport.call(
+                ReviewEndpoints.CLOSE_REVIEW, new CloseReviewRequest(graph, id, body));
     }
 
     /** Gives a review back to its author, with a message that says what to change. */
     public Review returnReview(String id, String message) {
-        String path = path("/reviews/" + Paths.segment(id) + "/return");
-        return transport.post(path, new Review.ReturnReview(message), null, Review.class);
+        return transport.call(
+                ReviewEndpoints.RETURN_REVIEW,
+                new ReturnReviewRequest(graph, id, new Review.ReturnReview(message)));
     }
 
     /**
@@ -359,47 +408,43 @@ public final class GraphClient {
      */
     public WriteResult mergeReview(
             String id, Review.MergeReview merge, Consumer<Operation.Progress> progress) {
-        String path = path("/reviews/" + Paths.segment(id) + "/merge");
-        var request = transport.withKey(transport.request(path), null);
-        return LongRunningCall.await(transport, Transport.posting(request, merge), progress);
+        return LongRunningCall.await(
+                transport,
+                ReviewEndpoints.MERGE_REVIEW,
+                new MergeReviewRequest(graph, id, merge),
+                progress);
     }
 
     /** Opens a review that undoes the merge of another one. */
     public Review undoReview(String id) {
-        String path = path("/reviews/" + Paths.segment(id) + "/undo");
-        return transport.post(path, Map.of(), null, Review.class);
+        return transport.call(ReviewEndpoints.UNDO_REVIEW, new OfReview(graph, id));
     }
 
     public History.Diff diff(String from, String to, Optional<Integer> limit) {
-        Paths path =
-                Paths.graph(graph, "/diff")
-                        .with("from", Optional.of(from))
-                        .with("to", Optional.of(to))
-                        .with("limit", limit);
-        return transport.get(path.toString(), History.Diff.class);
+        var selection = Selection.first(limit.orElse(PageRequest.FIRST.limit()));
+        return transport.call(
+                RowEndpoints.DIFF, new DiffRequest(graph, from, Optional.of(to), selection));
     }
 
     /**
      * The commits of a branch after the given one. Waits at most {@code waitMs} for the first one.
      */
     public History.Feed feed(String branch, Optional<String> after, Optional<Long> waitMs) {
-        Paths path =
-                Paths.graph(graph, "/feed")
-                        .with("on", Optional.of(branch))
-                        .with("after", after)
-                        .with("waitMs", waitMs);
-        return transport.get(path.toString(), History.Feed.class);
+        int wait = Math.toIntExact(waitMs.orElse(0L));
+        var page = PageRequest.of(Optional.empty(), after);
+        return transport.call(
+                RowEndpoints.FEED, new FeedRequest(graph, Optional.of(branch), wait, page));
     }
 
     /** Reads the graph into memory, so that the first query does not have to. */
     public Operation warm() {
-        return transport.post(path("/warm"), null, null, Operation.class);
+        return transport.call(ReleaseEndpoints.WARM, new OfGraph(graph));
     }
 
     /** What readers of a branch see. */
     public Release release(String branch) {
-        Paths path = Paths.graph(graph, "/release").with("branch", Optional.of(branch));
-        return transport.get(path.toString(), Release.class);
+        return transport.call(
+                ReleaseEndpoints.SHOW_RELEASE, new ShowReleaseRequest(graph, Optional.of(branch)));
     }
 
     /** An address of the newest commit of a branch, also while a release hides it from readers. */
@@ -429,13 +474,12 @@ public final class GraphClient {
     private Release release(
             String action, String branch, Optional<String> commit, Optional<String> reason) {
         var body = new Release.ChangeRelease(action, Optional.of(branch), commit, reason);
-        return transport.write(
-                Transport.posting(GraphLock.request(transport, path("/release"), lockToken), body),
-                Release.class);
+        return transport.call(
+                ReleaseEndpoints.CHANGE_RELEASE, new ChangeReleaseRequest(graph, lockToken, body));
     }
 
     public GraphLock lock() {
-        return new GraphLock(transport, path("/lock"));
+        return new GraphLock(transport, graph);
     }
 
     /** This graph for the holder of its materialization lock, who alone changes releases. */
@@ -443,20 +487,11 @@ public final class GraphClient {
         return new GraphClient(transport, graph, Optional.of(token));
     }
 
-    private String path(String rest) {
-        return Paths.graph(graph, rest).toString();
-    }
-
     /**
      * The schema with the number of rows of each type, and for an open graph with what its entities
      * look like.
      */
     public Schema countedSchema(Optional<String> at) {
-        return transport.get(
-                Paths.graph(graph, "/schema")
-                        .with("at", at)
-                        .with("counts", Optional.of(true))
-                        .toString(),
-                Schema.class);
+        return transport.call(SchemaEndpoints.SHOW_SCHEMA, new ShowSchemaRequest(graph, at, true));
     }
 }

@@ -1,23 +1,26 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Release;
+import dev.hedgerow.api.ReleaseEndpoints;
+import dev.hedgerow.api.ReleaseEndpoints.AcquireLockRequest;
+import dev.hedgerow.api.ReleaseEndpoints.ReleaseLockRequest;
 import dev.hedgerow.client.http.Transport;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.Optional;
 
 /** The materialization lock of one graph. {@link GraphClient#withLockToken} passes its token. */
 public final class GraphLock {
     private final Transport transport;
-    private final String path;
+    private final String graph;
 
-    GraphLock(Transport transport, String path) {
+    GraphLock(Transport transport, String graph) {
         this.transport = transport;
-        this.path = path;
+        this.graph = graph;
     }
 
     public Release.Lock show() {
-        return transport.get(path, Release.Lock.class);
+        return transport.call(ReleaseEndpoints.SHOW_LOCK, new OfGraph(graph));
     }
 
     /**
@@ -33,26 +36,19 @@ public final class GraphLock {
     }
 
     public Release.Lock release(String token) {
-        return transport.write(
-                request(transport, path, Optional.of(token)).DELETE(), Release.Lock.class);
+        return transport.call(
+                ReleaseEndpoints.RELEASE_LOCK, new ReleaseLockRequest(graph, Optional.of(token)));
     }
 
     /** Takes the lock from its holder. Needs the right to administer. */
     public Release.Lock breakLock() {
-        return transport.delete(path, null, Release.Lock.class);
+        return transport.call(
+                ReleaseEndpoints.RELEASE_LOCK, new ReleaseLockRequest(graph, Optional.empty()));
     }
 
     private Release.Lock post(Optional<String> holder, Optional<String> token, Duration lease) {
-        return transport.write(
-                Transport.posting(
-                        request(transport, path, token),
-                        new Release.AcquireLock(holder, Optional.of(lease.toMillis()))),
-                Release.Lock.class);
-    }
-
-    static HttpRequest.Builder request(Transport transport, String path, Optional<String> token) {
-        HttpRequest.Builder request = transport.request(path);
-        token.ifPresent(text -> request.header("X-Materialization-Lock-Token", text));
-        return request;
+        var body = new Release.AcquireLock(holder, Optional.of(lease.toMillis()));
+        return transport.call(
+                ReleaseEndpoints.ACQUIRE_LOCK, new AcquireLockRequest(graph, token, body));
     }
 }

@@ -1,9 +1,23 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.ArchiveEndpoints;
+import dev.hedgerow.api.ArchiveEndpoints.ListBackupsRequest;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.GraphEndpoints;
+import dev.hedgerow.api.GraphEndpoints.DeleteGraphRequest;
+import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
+import dev.hedgerow.api.GraphEndpoints.RenameGraphRequest;
+import dev.hedgerow.api.NoParameters;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Schema;
-import dev.hedgerow.client.http.Paths;
+import dev.hedgerow.api.SchemaEndpoints;
+import dev.hedgerow.api.StorageEndpoints;
+import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
+import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
+import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Failure;
 import java.util.ArrayList;
@@ -14,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates, finds and deletes graphs of a node. */
 public final class Graphs {
-    private static final int PAGE = 1000;
 
     private final Transport transport;
 
@@ -29,11 +42,8 @@ public final class Graphs {
 
     /** Creates an open graph, which takes any labels and properties. */
     public Graph create(String name) {
-        return transport.post(
-                "/v1/graphs",
-                new Graph.CreateGraph(name, Optional.empty(), Optional.empty(), Optional.empty()),
-                null,
-                Graph.class);
+        return create(
+                new Graph.CreateGraph(name, Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     /**
@@ -44,26 +54,19 @@ public final class Graphs {
         var body =
                 new Graph.CreateGraph(
                         name, Optional.of(schema), Optional.of(file), Optional.empty());
-        return transport.post("/v1/graphs", body, key, Graph.class);
+        return transport.call(GraphEndpoints.CREATE_GRAPH, body, key);
     }
 
     /** Creates a graph, possibly in a certain tier, zone or cell. */
     public Graph create(Graph.CreateGraph request) {
-        return transport.post("/v1/graphs", request, null, Graph.class);
+        return transport.call(GraphEndpoints.CREATE_GRAPH, request);
     }
 
     public Graph.Page list(Optional<Integer> limit, Optional<String> after) {
-        return list(Optional.empty(), limit, after);
-    }
-
-    private Graph.Page list(
-            Optional<String> match, Optional<Integer> limit, Optional<String> after) {
-        Paths path =
-                Paths.of("/v1/graphs")
-                        .with("match", match)
-                        .with("limit", limit)
-                        .with("after", after);
-        return transport.get(path.toString(), Graph.Page.class);
+        return transport.call(
+                GraphEndpoints.LIST_GRAPHS,
+                new ListGraphsRequest(
+                        Optional.empty(), Optional.empty(), PageRequest.of(limit, after)));
     }
 
     /** All graphs, ordered by name, over all pages. */
@@ -98,22 +101,22 @@ public final class Graphs {
     public Graph.Page whole(Optional<String> match) {
         var graphs = new ArrayList<Graph>();
         var offline = new ArrayList<Graph.Offline>();
-        Optional<String> after = Optional.empty();
-        do {
-            Graph.Page page = list(match, Optional.of(PAGE), after);
+        for (Graph.Page page :
+                transport.pages(
+                        GraphEndpoints.LIST_GRAPHS,
+                        each -> new ListGraphsRequest(match, Optional.empty(), each))) {
             graphs.addAll(page.graphs());
             page.offline().ifPresent(offline::addAll);
-            after = page.next();
-        } while (after.isPresent());
+        }
         return new Graph.Page(
                 graphs,
-                after,
+                Optional.empty(),
                 offline.isEmpty() ? Optional.empty() : Optional.of(offline),
                 Optional.empty());
     }
 
     public Graph show(String name) {
-        return transport.get(Paths.graph(name, "").toString(), Graph.class);
+        return transport.call(GraphEndpoints.SHOW_GRAPH, new OfGraph(name));
     }
 
     /**
@@ -129,8 +132,7 @@ public final class Graphs {
             var page =
                     new Schema.ChangeGraphs(
                             requested.graphs(), requested.schema(), requested.file(), after);
-            Schema.GraphPlans plans =
-                    transport.post("/v1/schema/plan", page, null, Schema.GraphPlans.class);
+            Schema.GraphPlans plans = transport.call(SchemaEndpoints.PLAN_SCHEMAS, page);
             plans.plans().forEach(groups::add);
             count += plans.plans().stream().mapToLong(plan -> plan.graphs().size()).sum();
             planned.accept(count);
@@ -141,125 +143,103 @@ public final class Graphs {
 
     /** Starts the migration of all graphs whose names match, as one operation. */
     public Operation applySchema(Schema.ChangeGraphs requested) {
-        return transport.post("/v1/schema/apply", requested, null, Operation.class);
+        return transport.call(SchemaEndpoints.APPLY_SCHEMAS, requested);
     }
 
     /** The retention and the size of the graph. */
     public Graph.Storage storage(String name) {
-        return transport.get(Paths.graph(name, "/storage").toString(), Graph.Storage.class);
+        return transport.call(StorageEndpoints.SHOW_GRAPH_STORAGE, new OfGraph(name));
     }
 
     /** Sets how many days old commits stay readable; empty for ever. */
     public Graph.Storage retain(String name, Optional<Integer> days) {
-        return transport.put(
-                Paths.graph(name, "/retention").toString(),
-                new Graph.RetainGraph(days),
-                Graph.Storage.class);
+        return transport.call(
+                StorageEndpoints.RETAIN_GRAPH,
+                new RetainGraphRequest(name, new Graph.RetainGraph(days)));
     }
 
     /** Starts to remove the versions that the retention does not keep. */
     public Operation compact(String name) {
-        return transport.post(
-                Paths.graph(name, "/compact").toString(), null, null, Operation.class);
+        return transport.call(StorageEndpoints.COMPACT_GRAPH, new OfGraph(name));
     }
 
     /** Starts to erase a node with its edges from all history and all files. */
     public Operation erase(String name, String type, List<String> key) {
-        return transport.post(
-                Paths.graph(name, "/erase").toString(),
-                new Graph.EraseNode(type, key),
-                null,
-                Operation.class);
+        return transport.call(
+                StorageEndpoints.ERASE_NODE,
+                new EraseNodeRequest(name, new Graph.EraseNode(type, key)));
     }
 
     /** Ends a graph at once, also a deleted one. The operation erases it from all files. */
     public Operation purge(String name) {
-        return transport.delete(
-                Paths.graph(name, "").with("purge", Optional.of(true)).toString(),
-                null,
-                Operation.class);
+        return transport.call(GraphEndpoints.DELETE_GRAPH, new DeleteGraphRequest(name, true));
     }
 
     /** The graphs that can be undeleted, over all pages. */
     public List<Graph.Deleted> deleted() {
-        var graphs = new ArrayList<Graph.Deleted>();
-        Optional<String> after = Optional.empty();
-        do {
-            Paths path =
-                    Paths.of("/v1/deleted-graphs")
-                            .with("limit", Optional.of(PAGE))
-                            .with("after", after);
-            Graph.DeletedGraphPage page =
-                    transport.get(path.toString(), Graph.DeletedGraphPage.class);
-            graphs.addAll(page.graphs());
-            after = page.next();
-        } while (after.isPresent());
-        return graphs;
+        return transport.pages(StorageEndpoints.LIST_DELETED_GRAPHS, page -> page).stream()
+                .flatMap(page -> page.graphs().stream())
+                .toList();
     }
 
     /** Brings a deleted graph back, with its own name or another one. */
     public Graph undelete(String nameOrId, Optional<String> name) {
-        return transport.post(
-                Paths.graph(nameOrId, "/undelete").toString(),
-                new Graph.UndeleteGraph(name),
-                null,
-                Graph.class);
+        return transport.call(
+                StorageEndpoints.UNDELETE_GRAPH,
+                new UndeleteGraphRequest(nameOrId, new Graph.UndeleteGraph(name)));
     }
 
     /** Deletes the graph. It can be undeleted for seven days. */
     public Operation delete(String name) {
-        return transport.delete(Paths.graph(name, "").toString(), null, Operation.class);
+        return transport.call(GraphEndpoints.DELETE_GRAPH, new DeleteGraphRequest(name, false));
     }
 
     /** Renames the graph. Its id does not change. */
     public Graph rename(String name, String next) {
-        var body = new Graph.RenameGraph(next);
-        return transport.post(Paths.graph(name, "/rename").toString(), body, null, Graph.class);
+        return transport.call(
+                GraphEndpoints.RENAME_GRAPH,
+                new RenameGraphRequest(name, new Graph.RenameGraph(next)));
     }
 
     /** Starts to move a graph with its history and its subgraphs to another cell. */
     public Operation move(String name, String cell) {
-        return transport.post("/v1/moves", new Graph.Move(name, cell), null, Operation.class);
+        return transport.call(FleetEndpoints.MOVE_GRAPH, new Graph.Move(name, cell));
     }
 
     /** What {@link #move} would do. Changes nothing. */
     public Graph.MovePlan previewMove(String name, String cell) {
-        return transport.post(
-                "/v1/moves/plan", new Graph.Move(name, cell), null, Graph.MovePlan.class);
+        return transport.call(FleetEndpoints.PLAN_MOVE, new Graph.Move(name, cell));
     }
 
     /**
      * Starts to move the rows of a graph to the archive location, until the next request for them.
      */
     public Operation hibernate(String name) {
-        return transport.post(
-                Paths.graph(name, "/hibernate").toString(), null, null, Operation.class);
+        return transport.call(ArchiveEndpoints.HIBERNATE_GRAPH, new OfGraph(name));
     }
 
     /** Wakes a hibernated graph ahead of its next request. */
     public Graph wake(String name) {
-        return transport.post(Paths.graph(name, "/wake").toString(), null, null, Graph.class);
+        return transport.call(ArchiveEndpoints.WAKE_GRAPH, new OfGraph(name));
     }
 
     /** Starts an incremental backup of a graph in the archive location. */
     public Operation backUp(String name) {
-        return transport.post(Paths.graph(name, "/backup").toString(), null, null, Operation.class);
+        return transport.call(ArchiveEndpoints.BACK_UP_GRAPH, new OfGraph(name));
     }
 
     /** The backups of the graphs that have had a name, or else those of the node's cell. */
     public Graph.ArchivedBackups backups(Optional<String> name) {
-        return transport.get(
-                Paths.of("/v1/backups").with("graph", name).toString(),
-                Graph.ArchivedBackups.class);
+        return transport.call(ArchiveEndpoints.LIST_BACKUPS, new ListBackupsRequest(name));
     }
 
     /** Creates a graph from a backup. */
     public Graph restoreBackup(Graph.RestoreBackup request) {
-        return transport.post("/v1/restores", request, null, Graph.class);
+        return transport.call(ArchiveEndpoints.RESTORE_BACKUP, request);
     }
 
     /** Starts an incremental backup of the node's cell in the archive location. */
     public Operation backUpCell() {
-        return transport.post("/v1/backups", null, null, Operation.class);
+        return transport.call(ArchiveEndpoints.BACK_UP_CELL, NoParameters.NONE);
     }
 }

@@ -1,8 +1,15 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.Endpoints;
+import dev.hedgerow.api.NoParameters;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Paged;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Environment;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
 
 /** Client for a node. Calls block. It is thread-safe. */
 public final class HedgerowClient {
@@ -34,6 +41,40 @@ public final class HedgerowClient {
         return transport.address();
     }
 
+    /**
+     * Calls any endpoint whose request and response are JSON. {@link Endpoints} lists them.
+     *
+     * <pre>{@code
+     * Cell cell = client.call(FleetEndpoints.CORDON_CELL, new FleetEndpoints.OfCell("east"));
+     * }</pre>
+     *
+     * @throws ClientException if the node rejects the request, or does not answer
+     * @throws IllegalArgumentException if the endpoint takes an upload, or answers with a stream
+     */
+    public <Q, R> R call(Endpoint<Q, R> endpoint, Q request) {
+        if (!endpoint.uploads().isEmpty()
+                || !endpoint.responses().getFirst().mediaType().equals(Endpoint.JSON)) {
+            throw new IllegalArgumentException(
+                    endpoint + " takes an upload, or does not answer with JSON");
+        }
+        return transport.call(endpoint, request);
+    }
+
+    /** Calls an endpoint that takes nothing. */
+    public <R> R call(Endpoint<NoParameters, R> endpoint) {
+        return call(endpoint, NoParameters.NONE);
+    }
+
+    /**
+     * Reads all pages of a list.
+     *
+     * @param request creates the request for each page
+     */
+    public <Q, R extends Paged> List<R> pages(
+            Endpoint<Q, R> endpoint, Function<PageRequest, Q> request) {
+        return transport.pages(endpoint, request);
+    }
+
     /** The graphs of the node. */
     public Graphs graphs() {
         return new Graphs(transport);
@@ -44,44 +85,9 @@ public final class HedgerowClient {
         return new GraphClient(transport, name);
     }
 
-    /** The queries that run on the node. */
-    public Queries queries() {
-        return new Queries(transport);
-    }
-
     /** The operations of the node. */
     public Operations operations() {
         return new Operations(transport, environment);
-    }
-
-    /** Schedules and webhooks. */
-    public Automations automations() {
-        return new Automations(transport);
-    }
-
-    /** Instances, volumes and placements. */
-    public Fleet fleet() {
-        return new Fleet(transport);
-    }
-
-    /** The members of the node's cluster. */
-    public ClusterMembers cluster() {
-        return new ClusterMembers(transport);
-    }
-
-    /** Keeps graphs equal to databases and directories. */
-    public Sources sources() {
-        return new Sources(transport, environment);
-    }
-
-    /** Manages access tokens. */
-    public Tokens tokens() {
-        return new Tokens(transport);
-    }
-
-    /** Manages access keys for the DynamoDB API. */
-    public AccessKeys keys() {
-        return new AccessKeys(transport);
     }
 
     /** The DynamoDB API, with the token of this client. */
@@ -92,15 +98,5 @@ public final class HedgerowClient {
     /** The tools for agents. */
     public McpMessages mcp() {
         return new McpMessages(transport);
-    }
-
-    /** The node itself. */
-    public Node node() {
-        return new Node(transport);
-    }
-
-    /** The instances and volumes of the provider. */
-    public Machines machines() {
-        return new Machines(transport);
     }
 }

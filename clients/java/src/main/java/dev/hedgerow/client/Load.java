@@ -1,6 +1,8 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.api.RowEndpoints.LoadInGraph;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.client.http.LongRunningCall;
 import dev.hedgerow.client.http.Transport;
@@ -20,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -121,23 +124,26 @@ public record Load(
         return Path.of(columns.find() ? rest.substring(0, columns.start()) : rest);
     }
 
-    WriteResult send(Transport transport, String path, Listener listener) {
+    WriteResult send(Transport transport, String graph, Listener listener) {
         List<Path> copies = new ArrayList<>();
         try {
-            return send(transport, path, listener, parts(copies));
+            return send(transport, graph, listener, parts(copies));
         } finally {
             copies.forEach(copy -> copy.toFile().delete());
         }
     }
 
     private WriteResult send(
-            Transport transport, String path, Listener listener, List<Part> parts) {
+            Transport transport, String graph, Listener listener, List<Part> parts) {
         long total = parts.stream().mapToLong(Part::size).sum();
         HttpRequest.BodyPublisher body =
                 BodyPublishers.ofInputStream(() -> open(parts, sent -> listener.sent(sent, total)));
+        // the form has the options
+        var target =
+                new LoadInGraph(graph, Optional.empty(), Optional.empty(), Optional.empty(), false);
         HttpRequest.Builder request =
                 transport
-                        .withKey(transport.request(path), key)
+                        .withKey(transport.request(RowEndpoints.LOAD, target), key)
                         .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
                         .POST(BodyPublishers.fromPublisher(body, total));
         return LongRunningCall.await(transport, request, listener::working);

@@ -1,5 +1,6 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -80,7 +81,7 @@ public class NodeProcess implements AutoCloseable {
     public HedgerowClient startReady(Duration patience) {
         start();
         HedgerowClient client = client(patience);
-        var _ = client.node().ready();
+        var _ = client.call(NodeEndpoints.READINESS);
         return client;
     }
 

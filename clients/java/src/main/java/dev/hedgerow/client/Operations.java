@@ -1,9 +1,17 @@
 package dev.hedgerow.client;
 
 import dev.hedgerow.api.Automation;
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
+import dev.hedgerow.api.OperationEndpoints.OfOperation;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.client.http.Events;
-import dev.hedgerow.client.http.Paths;
 import dev.hedgerow.client.http.Transport;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -19,6 +27,7 @@ import java.util.function.Consumer;
 /** Lists, watches and cancels operations. */
 public final class Operations {
     private static final Duration RECONNECT = Duration.ofMillis(200);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final int PAGE = 100;
 
     private final Transport transport;
@@ -45,13 +54,11 @@ public final class Operations {
         Optional<String> next = after;
         int requested = limit.orElse(PAGE);
         do {
-            Paths path =
-                    Paths.of("/v1/operations")
-                            .with("graph", graph)
-                            .with("state", state)
-                            .with("limit", Optional.of(requested - found.size()))
-                            .with("after", next);
-            Operation.Page page = transport.get(path.toString(), Operation.Page.class);
+            var rest = new PageRequest(requested - found.size(), next);
+            Operation.Page page =
+                    transport.call(
+                            OperationEndpoints.LIST_OPERATIONS,
+                            new ListOperationsRequest(graph, Optional.empty(), state, rest));
             found.addAll(page.operations());
             page.silentCells().ifPresent(silent::addAll);
             next = page.next();
@@ -63,16 +70,12 @@ public final class Operations {
     /** Queues all tasks or none, and returns their operations in the same order. */
     public List<Operation> start(List<Automation.Task> tasks) {
         return transport
-                .post(
-                        "/v1/operations",
-                        new Automation.StartOperations(tasks),
-                        null,
-                        Operation.Page.class)
+                .call(AutomationEndpoints.START_OPERATIONS, new Automation.StartOperations(tasks))
                 .operations();
     }
 
     public Operation show(String id) {
-        return transport.get(path(id, ""), Operation.class);
+        return transport.call(OperationEndpoints.SHOW_OPERATION, new OfOperation(id));
     }
 
     /**
@@ -80,12 +83,12 @@ public final class Operations {
      * change.
      */
     public Operation cancel(String id) {
-        return transport.post(path(id, "/cancel"), null, null, Operation.class);
+        return transport.call(OperationEndpoints.CANCEL_OPERATION, new OfOperation(id));
     }
 
     /** Runs an operation that ended without success again, as a new one. */
     public Operation retry(String id) {
-        return transport.post(path(id, "/retry"), null, null, Operation.class);
+        return transport.call(OperationEndpoints.RETRY_OPERATION, new OfOperation(id));
     }
 
     /**
@@ -97,9 +100,9 @@ public final class Operations {
             HttpResponse<InputStream> response =
                     transport.stream(
                             transport
-                                    .request(path(id, "/events"))
-                                    .GET()
-                                    .header("Accept", "text/event-stream"));
+                                    .request(
+                                            OperationEndpoints.WATCH_OPERATION, new OfOperation(id))
+                                    .header("Accept", Endpoint.EVENTS));
             try (Events events = new Events(response.body())) {
                 for (var event = events.next(); event != null; event = events.next()) {
                     if (event.name().equals("operation")) {
@@ -115,7 +118,24 @@ public final class Operations {
         }
     }
 
-    private static String path(String id, String rest) {
-        return "/v1/operations/" + Paths.segment(id) + rest;
+    /**
+     * Waits until a source has no pending snapshot, or an attempt has failed. The source is then
+     * still stale, or paused.
+     *
+     * @param before the response to the request for the snapshot
+     * @param progress gets each change of its operation
+     */
+    public Source awaitSource(Source before, Consumer<Operation> progress) {
+        Source now = before;
+        Optional<String> watched = Optional.empty();
+        while (now.state().equals("stale") && now.failure().equals(before.failure())) {
+            clock.sleep(POLL);
+            now = transport.call(SourceEndpoints.SHOW_SOURCE, new OfGraph(before.graph()));
+            if (now.operation().isPresent() && !now.operation().equals(watched)) {
+                watched = now.operation();
+                var _ = watch(watched.get(), progress);
+            }
+        }
+        return now;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.client.http.Json;
 import dev.hedgerow.client.http.ResponseLines;
@@ -23,10 +24,8 @@ public final class QueryRows implements AutoCloseable {
         this.header = read(next(), FirstLine.class).header();
     }
 
-    static QueryRows open(Transport transport, String path, Record query) {
-        var request =
-                Transport.posting(transport.request(path), query)
-                        .header("Accept", "application/x-ndjson");
+    static <Q> QueryRows open(Transport transport, Endpoint<Q, QueryResult> endpoint, Q query) {
+        var request = transport.request(endpoint, query).header("Accept", Endpoint.LINES);
         return new QueryRows(new ResponseLines("The result", transport.stream(request)));
     }
 

@@ -2,15 +2,22 @@ package dev.hedgerow.client;
 
 import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.GraphQuery.GraphQueries;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult;
-import dev.hedgerow.client.http.Paths;
+import dev.hedgerow.api.StoredQueryEndpoints;
+import dev.hedgerow.api.StoredQueryEndpoints.DeleteGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunGqRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.SaveGraphQueryRequest;
+import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.client.http.Transport;
 import java.util.ArrayList;
 import java.util.Optional;
 
 /** Lists, saves and runs the stored queries of one graph, and the queries of {@code .gq} files. */
 public final class StoredQueries {
-    private static final int PAGE = 1_000;
 
     private final Transport transport;
     private final String graph;
@@ -32,57 +39,59 @@ public final class StoredQueries {
     }
 
     private GraphQueries page(Optional<String> at, Optional<String> after) {
-        Paths path =
-                Paths.graph(graph, "/queries")
-                        .with("at", at)
-                        .with("after", after)
-                        .with("limit", Optional.of(PAGE));
-        return transport.get(path.toString(), GraphQueries.class);
+        var page = new PageRequest(PageRequest.LIMIT_MAX, after);
+        return transport.call(
+                StoredQueryEndpoints.LIST_GRAPH_QUERIES,
+                new ListGraphQueriesRequest(graph, at, page));
     }
 
     /** Adds or replaces a query of a branch, as one commit. */
     public GraphQueries save(String branch, String name, GraphQuery.SaveGraphQuery query) {
-        return transport.put(
-                on(branch, "/queries/" + Paths.segment(name)), query, GraphQueries.class);
+        return transport.call(
+                StoredQueryEndpoints.SAVE_GRAPH_QUERY,
+                new SaveGraphQueryRequest(graph, name, Optional.of(branch), query));
     }
 
     /** Adds or replaces all queries of a {@code .gq} file, as one commit. */
     public GraphQueries save(String branch, GraphQuery.GqFile file) {
-        return transport.post(on(branch, "/gq/store"), file, null, GraphQueries.class);
+        return transport.call(
+                StoredQueryEndpoints.STORE_GQ,
+                new StoreGqRequest(graph, Optional.of(branch), file));
     }
 
     /** Deletes a query of a branch, as one commit. */
     public GraphQueries delete(String branch, String name) {
-        return transport.delete(
-                on(branch, "/queries/" + Paths.segment(name)), null, GraphQueries.class);
+        return transport.call(
+                StoredQueryEndpoints.DELETE_GRAPH_QUERY,
+                new DeleteGraphQueryRequest(graph, name, Optional.of(branch)));
     }
 
     /** Runs a stored query. A mutation makes one commit. */
     public QueryResult run(String name, GraphQuery.RunGraphQuery run) {
-        return transport.post(runPath(name), run, null, QueryResult.class);
+        return transport.call(
+                StoredQueryEndpoints.RUN_GRAPH_QUERY,
+                new RunGraphQueryRequest(graph, name, ValueForm.PLAIN, run));
     }
 
     /** The same with rows that are read while the node computes them; the caller closes it. */
     public QueryRows rows(String name, GraphQuery.RunGraphQuery run) {
-        return QueryRows.open(transport, runPath(name), run);
+        return QueryRows.open(
+                transport,
+                StoredQueryEndpoints.RUN_GRAPH_QUERY,
+                new RunGraphQueryRequest(graph, name, ValueForm.PLAIN, run));
     }
 
     /** Runs one query of a {@code .gq} file without storing it. */
     public QueryResult run(GraphQuery.RunGq run) {
-        return transport.post(
-                Paths.graph(graph, "/gq/run").toString(), run, null, QueryResult.class);
+        return transport.call(
+                StoredQueryEndpoints.RUN_GQ, new RunGqRequest(graph, ValueForm.PLAIN, run));
     }
 
     /** The same with rows that are read while the node computes them; the caller closes it. */
     public QueryRows rows(GraphQuery.RunGq run) {
-        return QueryRows.open(transport, Paths.graph(graph, "/gq/run").toString(), run);
-    }
-
-    private String runPath(String name) {
-        return Paths.graph(graph, "/queries/" + Paths.segment(name) + "/run").toString();
-    }
-
-    private String on(String branch, String rest) {
-        return Paths.graph(graph, rest).with("on", Optional.of(branch)).toString();
+        return QueryRows.open(
+                transport,
+                StoredQueryEndpoints.RUN_GQ,
+                new RunGqRequest(graph, ValueForm.PLAIN, run));
     }
 }

@@ -1,7 +1,12 @@
 package dev.hedgerow.client;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.client.http.Paths;
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.api.TableEndpoints.OfAction;
 import dev.hedgerow.client.http.Transport;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -26,17 +31,23 @@ public final class Tables {
      * @return the JSON of the response
      */
     public JsonNode ask(String operation, Object request) {
-        return transport.post(
-                "/v1/tables/" + Paths.segment(operation), request, null, JsonNode.class);
+        return transport.write(
+                transport
+                        .request(TableEndpoints.USE_TABLES, new OfAction(operation))
+                        .header("Content-Type", Endpoint.JSON)
+                        .POST(Transport.publisher(request)),
+                JsonNode.class);
     }
 
     /** The newest operation that has created or changed a table, while it is retained. */
     public Optional<Operation> lastOperation(String table) {
-        Paths path =
-                Paths.of("/v1/operations")
-                        .with("table", Optional.of(table))
-                        .with("limit", Optional.of(1));
-        return transport.get(path.toString(), Operation.Page.class).operations().stream()
+        var request =
+                new ListOperationsRequest(
+                        Optional.empty(),
+                        Optional.of(table),
+                        Optional.empty(),
+                        PageRequest.first(1));
+        return transport.call(OperationEndpoints.LIST_OPERATIONS, request).operations().stream()
                 .findFirst();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryResult;
@@ -175,7 +176,8 @@ class HedgerowTest {
     void otherServerIsReportedAsNoNode() {
         fakeNode.then(404, "text/html", "<html>");
 
-        var failure = catchThrowableOfType(ClientException.class, () -> node.node().version());
+        var failure =
+                catchThrowableOfType(ClientException.class, () -> node.call(NodeEndpoints.VERSION));
 
         assertThat(failure.detail()).contains("is it one?");
     }
@@ -184,7 +186,8 @@ class HedgerowTest {
     void refusedFirstConnectionIsNotWaitedFor() {
         fakeNode.close();
 
-        var failure = catchThrowableOfType(ClientException.class, () -> node.node().version());
+        var failure =
+                catchThrowableOfType(ClientException.class, () -> node.call(NodeEndpoints.VERSION));
 
         assertThat(failure.kind()).isEqualTo(Failure.Kind.UNAVAILABLE);
         assertThat(failure.detail()).contains("hedgerow up");

@@ -140,5 +140,6 @@ public record Cell(
     /**
      * A page of placements. {@code next} is the position of the next page, empty on the last one.
      */
-    public record PlacementPage(List<Placement> placements, Optional<String> next) {}
+    public record PlacementPage(List<Placement> placements, Optional<String> next)
+            implements Paged {}
 }

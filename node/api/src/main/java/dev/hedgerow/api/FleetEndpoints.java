@@ -21,7 +21,7 @@ public interface FleetEndpoints {
     /**
      * The request of {@link #REMOVE_CELL}.
      *
-     * @param lost gives up the graphs of a silent cell
+     * @param lost it is silent and will not return: give up its graphs, and free their names
      */
     record RemoveCellRequest(String cell, boolean lost) {}
 
@@ -95,6 +95,14 @@ public interface FleetEndpoints {
                     ExplainPlacementRequest.class,
                     Cell.Explanation.class);
 
+    /**
+     * The request of {@link #EXPLAIN_PLACEMENT}.
+     *
+     * @param tier in a cell of this tier; default: standard
+     * @param zone in a cell with a node in this zone
+     * @param cell in this cell
+     * @param parent as a subgraph, always in the cell of this graph
+     */
     record ExplainPlacementRequest(
             String name,
             Optional<String> tier,

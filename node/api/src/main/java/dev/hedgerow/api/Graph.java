@@ -40,7 +40,8 @@ public record Graph(
             List<Graph> graphs,
             Optional<String> next,
             Optional<List<Offline>> offline,
-            Optional<List<String>> silentCells) {
+            Optional<List<String>> silentCells)
+            implements Paged {
         public Page(List<Graph> graphs, Optional<String> next) {
             this(graphs, next, Optional.empty(), Optional.empty());
         }
@@ -107,7 +108,7 @@ public record Graph(
      * A page of deleted graphs. {@code next} is the position of the next page, empty on the last
      * one.
      */
-    public record DeletedGraphPage(List<Deleted> graphs, Optional<String> next) {}
+    public record DeletedGraphPage(List<Deleted> graphs, Optional<String> next) implements Paged {}
 
     /**
      * A request to undelete a graph.

@@ -62,7 +62,7 @@ public final class History {
 
     /** A page of tags. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("TagPage")
-    public record Tags(String graph, List<Tag> tags, Optional<String> next) {}
+    public record Tags(String graph, List<Tag> tags, Optional<String> next) implements Paged {}
 
     /**
      * A request to create a tag.

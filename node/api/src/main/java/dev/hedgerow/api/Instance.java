@@ -29,7 +29,8 @@ public record Instance(
      */
     @SchemaName("InstancePage")
     public record Page(
-            List<Instance> instances, Optional<String> next, Optional<List<String>> silentCells) {
+            List<Instance> instances, Optional<String> next, Optional<List<String>> silentCells)
+            implements Paged {
         public Page(List<Instance> instances, Optional<String> next) {
             this(instances, next, Optional.empty());
         }

@@ -25,6 +25,11 @@ public record PageRequest(
         after = after.filter(position -> !position.isEmpty());
     }
 
+    /** Without a limit, that of {@link #FIRST}. */
+    public static PageRequest of(Optional<Integer> limit, Optional<String> after) {
+        return new PageRequest(limit.orElse(FIRST.limit()), after);
+    }
+
     public static PageRequest first(int limit) {
         return new PageRequest(limit, Optional.empty());
     }

@@ -40,7 +40,7 @@ public record Source(
         Optional<List<Map<String, Object>>> mapping) {
     /** Sources by the name of their graph. {@code next} is the position of the next page. */
     @SchemaName("SourcePage")
-    public record Page(List<Source> sources, Optional<String> next) {}
+    public record Page(List<Source> sources, Optional<String> next) implements Paged {}
 
     /** A time in which a graph was behind its source. It has no end while it lasts. */
     @SchemaName("SourcePeriod")

@@ -49,7 +49,7 @@ public record Token(
     public record Tenant(String name, long graphs, Optional<String> token) {}
 
     /** A page of tenants. {@code next} is the position of the next page, empty on the last one. */
-    public record TenantPage(List<Tenant> tenants, Optional<String> next) {}
+    public record TenantPage(List<Tenant> tenants, Optional<String> next) implements Paged {}
 
     /** A request to create a tenant. */
     public record CreateTenant(String name) {}

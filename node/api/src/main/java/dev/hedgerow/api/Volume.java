@@ -31,7 +31,8 @@ public record Volume(
      */
     @SchemaName("VolumePage")
     public record Page(
-            List<Volume> volumes, Optional<String> next, Optional<List<String>> silentCells) {
+            List<Volume> volumes, Optional<String> next, Optional<List<String>> silentCells)
+            implements Paged {
         public Page(List<Volume> volumes, Optional<String> next) {
             this(volumes, next, Optional.empty());
         }
@@ -104,5 +105,23 @@ public record Volume(
             String target,
             Optional<String> spare,
             Optional<Integer> gibibytes,
-            Optional<String> snapshot) {}
+            Optional<String> snapshot) {
+
+        public static ProviderTask replace(String instance, Optional<String> spare) {
+            return new ProviderTask(
+                    "replace-instance", instance, spare, Optional.empty(), Optional.empty());
+        }
+
+        /** A task that creates or grows a volume. */
+        public static ProviderTask sized(String kind, String target, int gibibytes) {
+            return new ProviderTask(
+                    kind, target, Optional.empty(), Optional.of(gibibytes), Optional.empty());
+        }
+
+        /** A task that creates or deletes a snapshot. */
+        public static ProviderTask named(String kind, String volume, String snapshot) {
+            return new ProviderTask(
+                    kind, volume, Optional.empty(), Optional.empty(), Optional.of(snapshot));
+        }
+    }
 }

@@ -2,6 +2,9 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.NodeStatus;
+import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -61,7 +64,8 @@ class HostileClientsTest {
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty());
-            String token = client.tokens().create(requested).token().orElseThrow();
+            String token =
+                    client.call(AccessEndpoints.CREATE_TOKEN, requested).token().orElseThrow();
             HttpRequest.Builder query =
                     HttpRequest.newBuilder(URI.create(node.url() + "/v1/graphs/towns/query"))
                             .header("Authorization", "Bearer " + token);
@@ -140,7 +144,10 @@ class HostileClientsTest {
             node.start();
             var client = node.client(Duration.ofMinutes(2));
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
-            var _ = client.node().backup(backup.toString());
+            var _ =
+                    client.call(
+                            StorageEndpoints.BACKUP,
+                            new NodeStatus.Backup.CreateBackup(backup.toString()));
             for (Path root : List.of(folder.resolve("data"), backup)) {
                 for (Path path : below(root)) {
                     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))

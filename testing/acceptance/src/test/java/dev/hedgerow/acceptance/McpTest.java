@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Review;
@@ -64,8 +65,8 @@ class McpTest {
         node.start();
         person = node.client(Duration.ofMinutes(1));
         agentToken =
-                person.tokens()
-                        .create(
+                person.call(
+                                AccessEndpoints.CREATE_TOKEN,
                                 new Token.CreateToken(
                                         "robin",
                                         Optional.of("write"),
@@ -433,7 +434,7 @@ class McpTest {
                         Optional.empty(),
                         Optional.of(List.of("living", "move")),
                         Optional.empty());
-        String token = person.tokens().create(request).token().orElseThrow();
+        String token = person.call(AccessEndpoints.CREATE_TOKEN, request).token().orElseThrow();
         McpSyncClient app = client(token).build();
 
         JsonNode tools = JSON.valueToTree(app.listTools().list().tools());

@@ -2,6 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -45,7 +46,8 @@ class SecretsTest {
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty());
-            String made = client.tokens().create(requested).token().orElseThrow();
+            String made =
+                    client.call(AccessEndpoints.CREATE_TOKEN, requested).token().orElseThrow();
             secrets.addAll(List.of(administrator, made));
             for (String token : secrets) {
                 ask(node, "/v1/graphs", token);

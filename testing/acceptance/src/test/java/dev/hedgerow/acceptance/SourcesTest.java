@@ -2,8 +2,12 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.SourceEndpoints.AddSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ChangeSourceRequest;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
@@ -115,17 +119,18 @@ final class SourcesTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty());
-                client.sources()
-                        .await(
-                                client.sources()
-                                        .add(
+                client.operations()
+                        .awaitSource(
+                                client.call(
+                                        SourceEndpoints.ADD_SOURCE,
+                                        new AddSourceRequest(
                                                 "bank",
                                                 new Source.AddSource(
                                                         upstream,
                                                         Optional.empty(),
                                                         Optional.empty(),
                                                         Optional.empty(),
-                                                        Optional.empty())),
+                                                        Optional.empty()))),
                                 _ -> {});
                 for (int round = 0; round < Scale.of(8, 4); round++) {
                     awaitNewTransfers(postgres, client.graph("bank"));
@@ -155,9 +160,15 @@ final class SourcesTest {
                                 (cluster.leader(0) + (round % 4 == 2 ? 1 : 0))
                                         % PackagedCluster.size());
         if (round % 4 == 3) {
-            Optional<String> before = client.sources().show("bank").operation();
-            client.sources().change("bank", "rebuild");
-            await(() -> !client.sources().show("bank").operation().equals(before));
+            Optional<String> before =
+                    client.call(SourceEndpoints.SHOW_SOURCE, new OfGraph("bank")).operation();
+            client.call(
+                    SourceEndpoints.CHANGE_SOURCE,
+                    new ChangeSourceRequest("bank", new Source.ChangeSource("rebuild")));
+            await(() ->
+                    !client.call(SourceEndpoints.SHOW_SOURCE, new OfGraph("bank"))
+                            .operation()
+                            .equals(before));
         }
         victim.kill();
         awaitNewTransfers(postgres, client.graph("bank"));

@@ -1,6 +1,8 @@
 package dev.hedgerow.compatibility;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.api.TableEndpoints.OfKey;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.net.URI;
@@ -39,14 +41,16 @@ final class Node implements AutoCloseable {
 
     AccessKey key(String name, List<String> tables, List<String> actions) {
         return node.client(Duration.ofSeconds(10))
-                .keys()
-                .create(
+                .call(
+                        TableEndpoints.CREATE_KEY,
                         new AccessKey.CreateKey(
                                 name, Optional.of(tables), Optional.of(actions), Optional.empty()));
     }
 
     void revoke(AccessKey key) {
-        var _ = node.client(Duration.ofSeconds(10)).keys().revoke(key.id());
+        var _ =
+                node.client(Duration.ofSeconds(10))
+                        .call(TableEndpoints.REVOKE_KEY, new OfKey(key.id()));
     }
 
     PackagedNode packaged() {

@@ -1,6 +1,9 @@
 package dev.hedgerow.packagednode;
 
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.ClusterEndpoints.OfMember;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
@@ -105,7 +108,7 @@ public final class PackagedCluster implements AutoCloseable {
     }
 
     private PackagedNode joining(int number, PackagedNode member) {
-        String token = member.client(PATIENCE).cluster().createToken().token();
+        String token = member.client(PATIENCE).call(ClusterEndpoints.CREATE_JOIN_TOKEN).token();
         var join = new ArrayList<>(List.of("--join", member.url(), "--token", token));
         join.addAll(address(number));
         return node(number, join);
@@ -156,7 +159,9 @@ public final class PackagedCluster implements AutoCloseable {
     /** Removes a node from the cluster permanently. Its process goes on. */
     public void remove(int number) {
         int other = (number + 1) % nodes.size();
-        var _ = client(other, PATIENCE).cluster().remove(id(number));
+        var _ =
+                client(other, PATIENCE)
+                        .call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(number)));
     }
 
     /** Kills a node, deletes its data, and lets a new one join in its place. */
@@ -193,7 +198,10 @@ public final class PackagedCluster implements AutoCloseable {
 
     /** The id of a running node, as the cluster shows it. */
     public String id(int node) {
-        return client(node, PATIENCE).fleet().instances().stream()
+        return client(node, PATIENCE).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                .flatMap(page -> page.instances().stream())
+                .toList()
+                .stream()
                 .filter(instance -> nodes.get(node).url().endsWith(instance.address()))
                 .map(Instance::id)
                 .findFirst()
@@ -204,13 +212,16 @@ public final class PackagedCluster implements AutoCloseable {
     public int leader(int asked) {
         HedgerowClient client = client(asked, PATIENCE);
         String leader =
-                client.cluster().show().members().stream()
+                client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                         .filter(member -> member.role().equals("leader"))
                         .map(Cluster.Member::node)
                         .findFirst()
                         .orElse("");
         String address =
-                client.fleet().instances().stream()
+                client.pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                        .flatMap(page -> page.instances().stream())
+                        .toList()
+                        .stream()
                         .filter(instance -> instance.id().equals(leader))
                         .map(Instance::address)
                         .findFirst()

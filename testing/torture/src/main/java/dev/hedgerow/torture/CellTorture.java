@@ -1,5 +1,8 @@
 package dev.hedgerow.torture;
 
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
@@ -73,8 +76,9 @@ record CellTorture(
                                     "--cell-token",
                                     nodes.getFirst()
                                             .client(PATIENCE)
-                                            .fleet()
-                                            .createCell(cell, Optional.empty())
+                                            .call(
+                                                    FleetEndpoints.CREATE_CELL,
+                                                    new Cell.CreateCell(cell, Optional.empty()))
                                             .token()
                                             .orElseThrow()));
                 }
@@ -148,7 +152,13 @@ record CellTorture(
         clock.sleep(Duration.ofMillis(500));
         try {
             int to =
-                    (CELLS.indexOf(control.fleet().placement(graph).cell()) + 1 + random.nextInt(2))
+                    (CELLS.indexOf(
+                                            control.call(
+                                                            FleetEndpoints.SHOW_PLACEMENT,
+                                                            new OfGraph(graph))
+                                                    .cell())
+                                    + 1
+                                    + random.nextInt(2))
                             % CELLS.size();
             Operation started =
                     hibernates

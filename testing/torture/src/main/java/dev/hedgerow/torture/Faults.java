@@ -1,8 +1,11 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
+import dev.hedgerow.api.ClusterEndpoints.OfMember;
 import dev.hedgerow.client.ClientException;
-import dev.hedgerow.client.ClusterMembers;
+import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -229,8 +232,9 @@ final class Faults {
     private Instant newestCommit(int node) {
         String at =
                 cluster.client(node, PATIENCE)
-                        .cluster()
-                        .checksum(cluster.id(node), Optional.empty())
+                        .call(
+                                ClusterEndpoints.CHECKSUM_MEMBER,
+                                new ChecksumMemberRequest(cluster.id(node), Optional.empty()))
                         .at();
         return CommitTimestamp.parse(at).orElseThrow().instant();
     }
@@ -265,10 +269,16 @@ final class Faults {
 
     /** Fails unless all members have the same data. */
     void checkReplicas() {
-        var members = cluster.client(0, PATIENCE).cluster();
-        var first = members.checksum(cluster.id(0), Optional.empty());
+        var client = cluster.client(0, PATIENCE);
+        var first =
+                client.call(
+                        ClusterEndpoints.CHECKSUM_MEMBER,
+                        new ChecksumMemberRequest(cluster.id(0), Optional.empty()));
         for (int node = 1; node < PackagedCluster.size(); node++) {
-            var other = members.checksum(cluster.id(node), Optional.of(first.at()));
+            var other =
+                    client.call(
+                            ClusterEndpoints.CHECKSUM_MEMBER,
+                            new ChecksumMemberRequest(cluster.id(node), Optional.of(first.at())));
             InvariantViolation.unless(
                     other.crc().equals(first.crc()),
                     "the replicas differ: %s and %s",
@@ -290,7 +300,11 @@ final class Faults {
 
     private String transfer(int to) {
         try {
-            var _ = cluster.client(to, PATIENCE).cluster().transfer(cluster.id(to));
+            var _ =
+                    cluster.client(to, PATIENCE)
+                            .call(
+                                    ClusterEndpoints.CHANGE_LEADER,
+                                    new Cluster.ChangeLeader(cluster.id(to), Optional.empty()));
             return ", node %d leads".formatted(to);
         } catch (ClientException e) {
             // the leader may have changed meanwhile
@@ -299,10 +313,17 @@ final class Faults {
     }
 
     private String transferGroups() {
-        var members = cluster.client(0, PATIENCE).cluster();
+        var client = cluster.client(0, PATIENCE);
         try {
-            for (int group = members.ranges().groups().size() - 1; group > 0; group--) {
-                var _ = members.transfer(cluster.id(random.nextInt(PackagedCluster.size())), group);
+            for (int group = client.call(ClusterEndpoints.LIST_RANGES).groups().size() - 1;
+                    group > 0;
+                    group--) {
+                var _ =
+                        client.call(
+                                ClusterEndpoints.CHANGE_LEADER,
+                                new Cluster.ChangeLeader(
+                                        cluster.id(random.nextInt(PackagedCluster.size())),
+                                        Optional.of(group)));
             }
             return "";
         } catch (ClientException e) {
@@ -311,10 +332,10 @@ final class Faults {
     }
 
     private String move(int asked) {
-        var members = cluster.client(asked, PATIENCE).cluster();
+        var client = cluster.client(asked, PATIENCE);
         String refusal = "";
         try {
-            moveAll(members);
+            moveAll(client);
         } catch (ClientException e) {
             if (!movesCanFail) {
                 throw e;
@@ -324,11 +345,13 @@ final class Faults {
         return "%s, log entries of the groups: %s"
                 .formatted(
                         refusal,
-                        members.ranges().groups().stream().map(Cluster.Group::committed).toList());
+                        client.call(ClusterEndpoints.LIST_RANGES).groups().stream()
+                                .map(Cluster.Group::committed)
+                                .toList());
     }
 
     /** Each table gets segments in all groups, so that its transactions use several. */
-    private void moveAll(ClusterMembers members) {
+    private void moveAll(HedgerowClient client) {
         int first = random.nextInt(SEGMENTS);
         for (int i = 0; i < SEGMENTS; i++) {
             Optional<String> segment = Optional.of((first + i) % SEGMENTS + "/" + SEGMENTS);
@@ -338,7 +361,10 @@ final class Faults {
                             TableRegisters.TABLE,
                             TableAccounts.TABLE,
                             TableSets.TABLE)) {
-                var _ = members.move(Cluster.Move.ofTable(table, segment, i % GROUPS));
+                var _ =
+                        client.call(
+                                ClusterEndpoints.MOVE_RANGE,
+                                Cluster.Move.ofTable(table, segment, i % GROUPS));
             }
         }
     }
@@ -360,7 +386,9 @@ final class Faults {
         cluster.replace(node);
         endpoints.connect(node, node(node));
         sleep(0, 2_000);
-        var _ = cluster.client(node, PATIENCE).cluster().remove(lost);
+        var _ =
+                cluster.client(node, PATIENCE)
+                        .call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(lost));
         return "";
     }
 

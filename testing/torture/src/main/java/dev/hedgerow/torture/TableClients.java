@@ -1,6 +1,7 @@
 package dev.hedgerow.torture;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.net.URI;
 import java.time.Duration;
@@ -31,8 +32,8 @@ public final class TableClients {
     public TableClients(PackagedNode node) {
         AccessKey key =
                 node.client(PATIENCE)
-                        .keys()
-                        .create(
+                        .call(
+                                TableEndpoints.CREATE_KEY,
                                 new AccessKey.CreateKey(
                                         "torture",
                                         Optional.of(List.of("*")),

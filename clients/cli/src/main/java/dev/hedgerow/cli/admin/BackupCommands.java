@@ -1,7 +1,9 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
@@ -63,7 +65,8 @@ public final class BackupCommands {
         }
         String path = directory.get().toAbsolutePath().normalize().toString();
         return session.answer(
-                session.node().node().backup(path),
+                session.node()
+                        .call(StorageEndpoints.BACKUP, new NodeStatus.Backup.CreateBackup(path)),
                 b ->
                         session.print(
                                 "Backed up %s up to %s in %s"

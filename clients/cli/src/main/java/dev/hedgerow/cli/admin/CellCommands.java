@@ -1,7 +1,12 @@
 package dev.hedgerow.cli.admin;
 
+import static dev.hedgerow.cli.terminal.Table.column;
+
 import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.FleetEndpoints.OfCell;
 import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -14,34 +19,56 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code cell …}. */
 @Command(name = "cell", description = "Add, list, drain and remove the cells of a fleet")
-public final class CellCommands {
+public final class CellCommands implements PlainCommand.Group {
     private final Session session;
 
     public CellCommands(Session session) {
         this.session = session;
     }
 
-    @Command(name = "create", description = "Add a cell, and print the token for its first node")
-    int create(
-            @Parameters(paramLabel = "NAME") String name,
-            @Option(names = "--tier", paramLabel = "TIER", description = "Default: standard")
-                    Optional<String> tier) {
-        return session.answer(
-                session.node().fleet().createCell(name, tier),
-                cell -> {
-                    session.print(cell.token().orElse(""));
-                    session.terminal()
-                            .err()
-                            .printf(
-                                    "Created the cell %s. Within an hour, start its first node in a new directory:%n  hedgerow up --data %1$s --cell-token TOKEN%n",
-                                    name);
-                });
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "create",
+                                FleetEndpoints.CREATE_CELL,
+                                "Add a cell, and print the token for its first node")
+                        .printing(this::printToken),
+                PlainCommand.of("list", FleetEndpoints.LIST_CELLS, "List the cells with their load")
+                        .listing(Cell.Cells::cells, CellCommands::table, "There are no cells."),
+                PlainCommand.of(
+                                "graphs",
+                                FleetEndpoints.LIST_CELL_GRAPHS,
+                                "List the graphs of all tenants in a cell")
+                        .listing(
+                                Cell.PlacementPage::placements,
+                                Table.with(
+                                        column("GRAPH", Cell.Placement::name),
+                                        column("TENANT", Cell.Placement::tenant),
+                                        column("STATE", Cell.Placement::state),
+                                        column("ID", Cell.Placement::graph)),
+                                "The cell has no graphs."),
+                PlainCommand.of("cordon", FleetEndpoints.CORDON_CELL, "Give a cell no new graphs")
+                        .saying(CellCommands::state),
+                PlainCommand.of(
+                                "uncordon",
+                                FleetEndpoints.UNCORDON_CELL,
+                                "Give a cell new graphs again")
+                        .saying(CellCommands::state),
+                PlainCommand.of(
+                                "remove",
+                                FleetEndpoints.REMOVE_CELL,
+                                "Remove a cell without graphs permanently")
+                        .saying(CellCommands::state));
     }
 
-    @Command(name = "list", description = "List the cells with their load")
-    int list() {
-        List<Cell> cells = session.node().fleet().cells();
-        return session.answer(cells, _ -> table(cells).print(session.terminal()));
+    private void printToken(Cell cell) {
+        session.print(cell.token().orElse(""));
+        session.terminal()
+                .err()
+                .printf(
+                        "Created the cell %s. Within an hour, start its first node in a new directory:%n  hedgerow up --data %1$s --cell-token TOKEN%n",
+                        cell.name());
     }
 
     public static Table table(List<Cell> cells) {
@@ -79,24 +106,6 @@ public final class CellCommands {
         return table;
     }
 
-    @Command(name = "graphs", description = "List the graphs of all tenants in a cell")
-    int graphs(@Parameters(paramLabel = "CELL") String name) {
-        List<Cell.Placement> graphs = session.node().fleet().graphsIn(name);
-        Table table = Table.of("GRAPH", "TENANT", "STATE", "ID");
-        graphs.forEach(each -> table.row(each.name(), each.tenant(), each.state(), each.graph()));
-        return session.answer(graphs, _ -> session.table(table, "The cell has no graphs."));
-    }
-
-    @Command(name = "cordon", description = "Give a cell no new graphs")
-    int cordon(@Parameters(paramLabel = "CELL") String name) {
-        return changed(session.node().fleet().cordon(name));
-    }
-
-    @Command(name = "uncordon", description = "Give a cell new graphs again")
-    int uncordon(@Parameters(paramLabel = "CELL") String name) {
-        return changed(session.node().fleet().uncordon(name));
-    }
-
     @Command(
             name = "drain",
             description = "Cordon a cell, and move its graphs to the others of its tier")
@@ -105,22 +114,12 @@ public final class CellCommands {
             @Option(names = "--dry-run", description = FleetCommands.DRY_RUN) boolean dryRun) {
         return dryRun
                 ? FleetCommands.plan(session, Optional.of(name))
-                : OperationCommands.watch(session, session.node().fleet().drain(name).id());
+                : OperationCommands.watch(
+                        session,
+                        session.node().call(FleetEndpoints.DRAIN_CELL, new OfCell(name)).id());
     }
 
-    @Command(name = "remove", description = "Remove a cell without graphs permanently")
-    int remove(
-            @Parameters(paramLabel = "CELL") String name,
-            @Option(
-                            names = "--lost",
-                            description =
-                                    "It is silent and will not return: give up its graphs, and free their names")
-                    boolean lost) {
-        return changed(session.node().fleet().removeCell(name, lost));
-    }
-
-    private int changed(Cell cell) {
-        return session.answer(
-                cell, _ -> session.print("The cell %s is %s".formatted(cell.name(), cell.state())));
+    private static String state(Cell cell) {
+        return "The cell %s is %s".formatted(cell.name(), cell.state());
     }
 }

@@ -1,10 +1,13 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
+import dev.hedgerow.api.ClusterEndpoints.OfMember;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.ClusterMembers;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
@@ -21,35 +24,57 @@ import picocli.CommandLine.Parameters;
  * init|recover|status|nodes|token|verify|ranges|move|retention|transfer|remove|upgrade|rotate}.
  */
 @Command(name = "cluster", description = "Create a cluster, and show and change its members")
-public final class ClusterCommands {
+public final class ClusterCommands implements PlainCommand.Group {
     private final Session session;
 
     public ClusterCommands(Session session) {
         this.session = session;
     }
 
-    @Command(name = "status", description = "Show whether the cluster can write, and its leader")
-    int status() {
-        Cluster cluster = session.node().cluster().show();
-        return session.answer(
-                cluster,
-                shown -> {
-                    List<Cluster.Member> voters =
-                            shown.members().stream()
-                                    .filter(member -> !member.role().equals("learner"))
-                                    .toList();
-                    long running = voters.stream().filter(ClusterCommands::isRunning).count();
-                    session.print(
-                            "Cluster %s %s write: %d of %d voting nodes run, %d are enough"
-                                    .formatted(
-                                            shown.id(),
-                                            running > voters.size() / 2 ? "can" : "cannot",
-                                            running,
-                                            voters.size(),
-                                            voters.size() / 2 + 1));
-                    session.print("");
-                    session.table(table(shown), "");
-                });
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "status",
+                                ClusterEndpoints.SHOW_CLUSTER,
+                                "Show whether the cluster can write, and its leader")
+                        .printing(this::printStatus),
+                PlainCommand.of("nodes", ClusterEndpoints.SHOW_CLUSTER, "List the members")
+                        .printing(shown -> session.table(table(shown), "")),
+                PlainCommand.of(
+                                "token",
+                                ClusterEndpoints.CREATE_JOIN_TOKEN,
+                                "Create a token with which one server can join, and print the command")
+                        .printing(this::printToken),
+                PlainCommand.of(
+                                "ranges",
+                                ClusterEndpoints.LIST_RANGES,
+                                "List the Raft groups, and the keys that each one owns")
+                        .printing(this::printRanges),
+                PlainCommand.of(
+                                "upgrade",
+                                ClusterEndpoints.UPGRADE_CLUSTER,
+                                "Make the members write the format of their new release",
+                                "Run it when all have that release. They cannot go back afterwards.")
+                        .saying(shown -> "The cluster writes format " + shown.format()));
+    }
+
+    private void printStatus(Cluster shown) {
+        List<Cluster.Member> voters =
+                shown.members().stream()
+                        .filter(member -> !member.role().equals("learner"))
+                        .toList();
+        long running = voters.stream().filter(ClusterCommands::isRunning).count();
+        session.print(
+                "Cluster %s %s write: %d of %d voting nodes run, %d are enough"
+                        .formatted(
+                                shown.id(),
+                                running > voters.size() / 2 ? "can" : "cannot",
+                                running,
+                                voters.size(),
+                                voters.size() / 2 + 1));
+        session.print("");
+        session.table(table(shown), "");
     }
 
     private static boolean isRunning(Cluster.Member member) {
@@ -117,41 +142,27 @@ public final class ClusterCommands {
     int retention(
             @Parameters(paramLabel = "DAYS", arity = "0..1", description = "1 to 3650")
                     Optional<Integer> days) {
-        ClusterMembers cluster = session.node().cluster();
         return session.answer(
-                days.map(cluster::setRetention).orElseGet(cluster::show),
+                days.isPresent()
+                        ? session.node()
+                                .call(
+                                        ClusterEndpoints.CHANGE_RETENTION,
+                                        new Cluster.ChangeRetention(days.get()))
+                        : session.node().call(ClusterEndpoints.SHOW_CLUSTER),
                 shown ->
                         session.print(
                                 "The cluster keeps old versions of tables for "
                                         + TextFormat.plural(shown.retentionDays(), "day")));
     }
 
-    @Command(name = "nodes", description = "List the members")
-    int nodes() {
-        return session.answer(
-                session.node().cluster().show(), shown -> session.table(table(shown), ""));
-    }
-
-    @Command(
-            name = "token",
-            description = "Create a token with which one server can join, and print the command")
-    int token() {
-        Cluster.JoinToken created = session.node().cluster().createToken();
+    private void printToken(Cluster.JoinToken token) {
         String url = session.node().address().url().toString();
-        return session.answer(
-                created,
-                token -> {
-                    session.print(
-                            "hedgerow up --data DIR --join %s --token %s"
-                                    .formatted(url, token.token()));
-                    session.terminal()
-                            .err()
-                            .println(
-                                    "Run this on the new node, once and before %s."
-                                            .formatted(
-                                                    TextFormat.moment(
-                                                            Optional.of(token.expiresAt()))));
-                });
+        session.print("hedgerow up --data DIR --join %s --token %s".formatted(url, token.token()));
+        session.terminal()
+                .err()
+                .println(
+                        "Run this on the new node, once and before %s."
+                                .formatted(TextFormat.moment(Optional.of(token.expiresAt()))));
     }
 
     @Command(
@@ -162,10 +173,14 @@ public final class ClusterCommands {
             })
     int verify() {
         var checksums = new ArrayList<Cluster.Checksum>();
-        ClusterMembers cluster = session.node().cluster();
+
         Optional<String> at = Optional.empty();
-        for (Cluster.Member member : cluster.show().members()) {
-            checksums.add(cluster.checksum(member.node(), at));
+        for (Cluster.Member member : session.node().call(ClusterEndpoints.SHOW_CLUSTER).members()) {
+            checksums.add(
+                    session.node()
+                            .call(
+                                    ClusterEndpoints.CHECKSUM_MEMBER,
+                                    new ChecksumMemberRequest(member.node(), at)));
             at = Optional.of(checksums.getFirst().at());
         }
         boolean equal = checksums.stream().map(Cluster.Checksum::crc).distinct().count() == 1;
@@ -183,11 +198,6 @@ public final class ClusterCommands {
                 equal
                         ? "All members have the same data."
                         : "The members do not have the same data. Remove the one that differs, and let a new node join.");
-    }
-
-    @Command(name = "ranges", description = "List the Raft groups, and the keys that each one owns")
-    int ranges() {
-        return session.answer(session.node().cluster().ranges(), this::printRanges);
     }
 
     @Command(
@@ -216,7 +226,10 @@ public final class ClusterCommands {
                             description = "Move the range with this first key")
                     Optional<String> range) {
         return session.answer(
-                session.node().cluster().move(new Cluster.Move(group, table, segment, range)),
+                session.node()
+                        .call(
+                                ClusterEndpoints.MOVE_RANGE,
+                                new Cluster.Move(group, table, segment, range)),
                 this::printRanges);
     }
 
@@ -264,7 +277,10 @@ public final class ClusterCommands {
                             description = "Of this Raft group; 0 by default")
                     int group) {
         return session.answer(
-                session.node().cluster().transfer(id(node), group),
+                session.node()
+                        .call(
+                                ClusterEndpoints.CHANGE_LEADER,
+                                new Cluster.ChangeLeader(id(node), Optional.of(group))),
                 shown -> session.table(table(shown), ""));
     }
 
@@ -276,20 +292,8 @@ public final class ClusterCommands {
             })
     int remove(@Parameters(paramLabel = "MEMBER", description = "Its id or address") String node) {
         return session.answer(
-                session.node().cluster().remove(id(node)),
+                session.node().call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(id(node))),
                 shown -> session.table(table(shown), ""));
-    }
-
-    @Command(
-            name = "upgrade",
-            description = {
-                "Make the members write the format of their new release",
-                "Run it when all have that release. They cannot go back afterwards."
-            })
-    int upgrade() {
-        return session.answer(
-                session.node().cluster().upgrade(),
-                shown -> session.print("The cluster writes format " + shown.format()));
     }
 
     @Command(
@@ -300,7 +304,7 @@ public final class ClusterCommands {
             })
     int rotate(@Parameters(paramLabel = "MEMBER", description = "Its id or address") String node) {
         return session.answer(
-                session.node().cluster().rotateKey(id(node)),
+                session.node().call(ClusterEndpoints.ROTATE_MEMBER_KEY, new OfMember(id(node))),
                 key ->
                         session.print(
                                 "%s has a key of generation %d, and the members refuse its older ones"
@@ -308,7 +312,7 @@ public final class ClusterCommands {
     }
 
     private String id(String node) {
-        return session.node().cluster().show().members().stream()
+        return session.node().call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                 .filter(member -> member.node().equals(node) || member.address().equals(node))
                 .map(Cluster.Member::node)
                 .findFirst()

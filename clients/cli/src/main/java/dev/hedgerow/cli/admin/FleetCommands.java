@@ -1,10 +1,14 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.FleetEndpoints.PlanMovesRequest;
 import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,12 +17,22 @@ import picocli.CommandLine.Option;
 @Command(
         name = "fleet",
         description = "Manage the cells of a fleet, with their instances, volumes and tiers")
-public final class FleetCommands {
+public final class FleetCommands implements PlainCommand.Group {
     static final String DRY_RUN = "Show the plan, and move nothing";
     private final Session session;
 
     public FleetCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "reconcile",
+                                FleetEndpoints.RECONCILE_FLEET,
+                                "Compare registry, cells and volumes, and propose repairs")
+                        .then(started -> OperationCommands.watch(session, started.id())));
     }
 
     @Command(
@@ -27,11 +41,13 @@ public final class FleetCommands {
     int rebalance(@Option(names = "--dry-run", description = DRY_RUN) boolean dryRun) {
         return dryRun
                 ? plan(session, Optional.empty())
-                : OperationCommands.watch(session, session.node().fleet().rebalance().id());
+                : OperationCommands.watch(
+                        session, session.node().call(FleetEndpoints.REBALANCE_FLEET).id());
     }
 
     static int plan(Session session, Optional<String> drain) {
-        Cell.Plan plan = session.node().fleet().plan(drain);
+        Cell.Plan plan =
+                session.node().call(FleetEndpoints.PLAN_MOVES, new PlanMovesRequest(drain));
         Table table = Table.of("FROM", "TO", ">GRAPHS");
         plan.transfers()
                 .forEach(each ->
@@ -40,16 +56,5 @@ public final class FleetCommands {
                                 each.destination(),
                                 TextFormat.count(each.graphs())));
         return session.answer(plan, _ -> session.table(table, "No graph would move."));
-    }
-
-    @Command(
-            name = "reconcile",
-            description = "Compare registry, cells and volumes, and propose repairs")
-    int reconcile(
-            @Option(
-                            names = "--apply",
-                            description = "Make the repairs; they change only the registry")
-                    boolean apply) {
-        return OperationCommands.watch(session, session.node().fleet().reconcile(apply).id());
     }
 }

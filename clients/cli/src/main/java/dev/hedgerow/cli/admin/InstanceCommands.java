@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.admin;
 
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.command.OperationCommands;
@@ -29,17 +30,21 @@ public final class InstanceCommands {
                                     "Ask the provider, which also knows spares and stopped instances")
                     boolean ofProvider) {
         if (ofProvider) {
-            return session.answer(session.node().machines().show(), this::print);
+            return session.answer(session.node().call(FleetEndpoints.SHOW_PROVIDER), this::print);
         }
+        List<Instance.Page> pages =
+                session.node().pages(FleetEndpoints.LIST_INSTANCES, page -> page);
         List<Instance> instances =
-                session.node()
-                        .fleet()
-                        .instances(cell ->
-                                session.terminal()
-                                        .err()
-                                        .println(
-                                                "The cell %s does not answer, so its instances are missing; see --provider"
-                                                        .formatted(cell)));
+                pages.stream().flatMap(page -> page.instances().stream()).toList();
+        pages.stream()
+                .flatMap(page -> page.silentCells().orElse(List.of()).stream())
+                .distinct()
+                .forEach(cell ->
+                        session.terminal()
+                                .err()
+                                .printf(
+                                        "The cell %s does not answer, so its instances are missing; see --provider%n",
+                                        cell));
         Table table =
                 Table.of(
                         "INSTANCE",
@@ -93,6 +98,11 @@ public final class InstanceCommands {
                             description = "The spare; default: any in the zone")
                     Optional<String> spare) {
         return OperationCommands.watch(
-                session, session.node().machines().replace(instance, spare).id());
+                session,
+                session.node()
+                        .call(
+                                FleetEndpoints.START_PROVIDER_TASK,
+                                Volume.ProviderTask.replace(instance, spare))
+                        .id());
     }
 }

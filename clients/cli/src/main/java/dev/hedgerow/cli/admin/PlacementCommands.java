@@ -1,27 +1,37 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cell;
-import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** The commands {@code fleet placement show|explain}. */
 @Command(name = "placement", description = "Show where a graph is stored, or would be")
-public final class PlacementCommands {
+public final class PlacementCommands implements PlainCommand.Group {
     private final Session session;
 
     public PlacementCommands(Session session) {
         this.session = session;
     }
 
-    @Command(name = "show", description = "Show the cell of a graph")
-    int show(@Parameters(paramLabel = "GRAPH") GraphAddress graph) {
-        Cell.Placement placement = session.node().fleet().placement(graph.graph());
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of("show", FleetEndpoints.SHOW_PLACEMENT, "Show the cell of a graph")
+                        .printing(this::print),
+                PlainCommand.of(
+                                "explain",
+                                FleetEndpoints.EXPLAIN_PLACEMENT,
+                                "Show which cell would get a new graph, and why the others would not")
+                        .printing(this::explain));
+    }
+
+    private void print(Cell.Placement placement) {
         Table table = Table.of("GRAPH", "CELL", "TIER", "STATE", ">EPOCH", "ROUTE");
         table.row(
                 placement.name(),
@@ -32,14 +42,10 @@ public final class PlacementCommands {
                         + placement.parent().map(", below "::concat).orElse(""),
                 Long.toString(placement.epoch()),
                 String.join(", ", placement.route()));
-        return session.answer(placement, _ -> table.print(session.terminal()));
+        table.print(session.terminal());
     }
 
-    @Command(
-            name = "explain",
-            description = "Show which cell would get a new graph, and why the others would not")
-    int explain(@Parameters(paramLabel = "NAME") String name, @Mixin PlacementOptions where) {
-        Cell.Explanation explanation = session.node().fleet().explain(name, where.requirements());
+    private void explain(Cell.Explanation explanation) {
         Table table = Table.of("CELL", ">GRAPHS", ">FREE", "VERDICT");
         for (Cell.Candidate each : explanation.candidates()) {
             boolean isChosen = explanation.chosen().equals(Optional.of(each.cell()));
@@ -50,6 +56,6 @@ public final class PlacementCommands {
                     each.refusal()
                             .orElse(isChosen ? "chosen: no other has a lower load" : "eligible"));
         }
-        return session.answer(explanation, _ -> table.print(session.terminal()));
+        table.print(session.terminal());
     }
 }

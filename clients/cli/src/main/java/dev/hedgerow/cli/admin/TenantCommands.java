@@ -1,33 +1,37 @@
 package dev.hedgerow.cli.admin;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
 /** The commands {@code tenant create|token|list}. */
 @Command(name = "tenant", description = "Create and list separate namespaces of graphs and tokens")
-public final class TenantCommands {
+public final class TenantCommands implements PlainCommand.Group {
     private final Session session;
 
     public TenantCommands(Session session) {
         this.session = session;
     }
 
-    @Command(
-            name = "create",
-            description = "Create a tenant, and print the token of its administrator")
-    int create(@Parameters(paramLabel = "NAME") String name) {
-        return session.answer(session.node().tokens().createTenant(name), this::print);
-    }
-
-    @Command(name = "token", description = "Print the token of a further administrator of a tenant")
-    int token(@Parameters(paramLabel = "NAME") String name) {
-        return session.answer(session.node().tokens().administratorOf(name), this::print);
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "create",
+                                AccessEndpoints.CREATE_TENANT,
+                                "Create a tenant, and print the token of its administrator")
+                        .printing(this::print),
+                PlainCommand.of(
+                                "token",
+                                AccessEndpoints.CREATE_TENANT_TOKEN,
+                                "Print the token of a further administrator of a tenant")
+                        .printing(this::print));
     }
 
     private void print(Token.Tenant tenant) {
@@ -41,7 +45,10 @@ public final class TenantCommands {
 
     @Command(name = "list", description = "List the tenants")
     int list() {
-        List<Token.Tenant> tenants = session.node().tokens().tenants();
+        List<Token.Tenant> tenants =
+                session.node().pages(AccessEndpoints.LIST_TENANTS, page -> page).stream()
+                        .flatMap(page -> page.tenants().stream())
+                        .toList();
         Table table = Table.of("TENANT", ">GRAPHS");
         tenants.forEach(tenant -> table.row(tenant.name(), TextFormat.count(tenant.graphs())));
         return session.answer(

@@ -1,6 +1,9 @@
 package dev.hedgerow.cli.admin;
 
 import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.FleetEndpoints.PutTierRequest;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -12,11 +15,18 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code fleet tier set|list}. */
 @Command(name = "tier", description = "Limit the size and memory of the graphs in a class of cells")
-public final class TierCommands {
+public final class TierCommands implements PlainCommand.Group {
     private final Session session;
 
     public TierCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of("list", FleetEndpoints.LIST_TIERS, "List the tiers")
+                        .printing(all -> print(all.tiers())));
     }
 
     @Command(name = "set", description = "Create a tier, or replace all its limits")
@@ -40,20 +50,15 @@ public final class TierCommands {
                     Optional<Integer> memory) {
         Cell.Tier tier =
                 session.node()
-                        .fleet()
-                        .putTier(
-                                name,
-                                new Cell.PutTier(
-                                        slots,
-                                        size.map(mib -> (long) mib << 20),
-                                        memory.map(mib -> (long) mib << 20)));
+                        .call(
+                                FleetEndpoints.PUT_TIER,
+                                new PutTierRequest(
+                                        name,
+                                        new Cell.PutTier(
+                                                slots,
+                                                size.map(mib -> (long) mib << 20),
+                                                memory.map(mib -> (long) mib << 20))));
         return session.answer(tier, _ -> print(List.of(tier)));
-    }
-
-    @Command(name = "list", description = "List the tiers")
-    int list() {
-        return session.answer(
-                new Cell.Tiers(session.node().fleet().tiers()), all -> print(all.tiers()));
     }
 
     private void print(List<Cell.Tier> tiers) {

@@ -1,11 +1,11 @@
 package dev.hedgerow.cli.admin;
 
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
-import dev.hedgerow.client.Machines;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -28,17 +28,19 @@ public final class VolumeCommands {
                             description = "Ask the provider, which also knows snapshots")
                     boolean ofProvider) {
         if (ofProvider) {
-            return session.answer(session.node().machines().show(), this::print);
+            return session.answer(session.node().call(FleetEndpoints.SHOW_PROVIDER), this::print);
         }
-        List<Volume> volumes =
-                session.node()
-                        .fleet()
-                        .volumes(cell ->
-                                session.terminal()
-                                        .err()
-                                        .println(
-                                                "The cell %s does not answer, so its volumes are missing; see --provider"
-                                                        .formatted(cell)));
+        List<Volume.Page> pages = session.node().pages(FleetEndpoints.LIST_VOLUMES, page -> page);
+        List<Volume> volumes = pages.stream().flatMap(page -> page.volumes().stream()).toList();
+        pages.stream()
+                .flatMap(page -> page.silentCells().orElse(List.of()).stream())
+                .distinct()
+                .forEach(cell ->
+                        session.terminal()
+                                .err()
+                                .printf(
+                                        "The cell %s does not answer, so its volumes are missing; see --provider%n",
+                                        cell));
         Table table =
                 Table.of(
                         "VOLUME",
@@ -105,7 +107,12 @@ public final class VolumeCommands {
                             description = "Its size in GiB")
                     int size) {
         return OperationCommands.watch(
-                session, session.node().machines().createVolume(instance, size).id());
+                session,
+                session.node()
+                        .call(
+                                FleetEndpoints.START_PROVIDER_TASK,
+                                Volume.ProviderTask.sized("create-volume", instance, size))
+                        .id());
     }
 
     @Command(name = "grow", description = "Make a volume larger while its cell runs")
@@ -117,7 +124,13 @@ public final class VolumeCommands {
                             paramLabel = "GIB",
                             description = "Its size in GiB")
                     int size) {
-        return OperationCommands.watch(session, session.node().machines().grow(volume, size).id());
+        return OperationCommands.watch(
+                session,
+                session.node()
+                        .call(
+                                FleetEndpoints.START_PROVIDER_TASK,
+                                Volume.ProviderTask.sized("grow-volume", volume, size))
+                        .id());
     }
 
     @Command(name = "snapshot", description = "Create or delete a snapshot of a volume")
@@ -125,10 +138,10 @@ public final class VolumeCommands {
             @Parameters(paramLabel = "VOLUME", description = "Its id") String volume,
             @Parameters(paramLabel = "NAME", description = "Of the snapshot") String name,
             @Option(names = "--delete", description = "Delete it") boolean deletes) {
-        Machines machines = session.node().machines();
+        var task =
+                Volume.ProviderTask.named(
+                        deletes ? "delete-snapshot" : "snapshot-volume", volume, name);
         return OperationCommands.watch(
-                session,
-                (deletes ? machines.deleteSnapshot(volume, name) : machines.snapshot(volume, name))
-                        .id());
+                session, session.node().call(FleetEndpoints.START_PROVIDER_TASK, task).id());
     }
 }

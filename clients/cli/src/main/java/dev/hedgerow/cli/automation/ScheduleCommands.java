@@ -1,10 +1,15 @@
 package dev.hedgerow.cli.automation;
 
+import static dev.hedgerow.cli.terminal.Table.column;
+
 import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Automation.Schedule;
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.AutomationEndpoints.PutScheduleRequest;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.command.TokenCommands.Durations;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -17,11 +22,48 @@ import picocli.CommandLine.Parameters;
 
 /** The command {@code schedule}. */
 @Command(name = "schedule", description = "Run an action at intervals, or by a cron expression")
-public final class ScheduleCommands {
+public final class ScheduleCommands implements PlainCommand.Group {
     private final Session session;
 
     public ScheduleCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "list",
+                                AutomationEndpoints.LIST_SCHEDULES,
+                                "List the schedules of a graph")
+                        .listing(
+                                Automation.Schedules::schedules,
+                                Table.with(
+                                        column("SCHEDULE", Schedule::name),
+                                        column("ACTION", Schedule::action),
+                                        column("BRANCH", each -> each.branch().orElse("")),
+                                        column("WHEN", ScheduleCommands::when),
+                                        column(
+                                                "NEXT",
+                                                each ->
+                                                        each.paused()
+                                                                ? "paused"
+                                                                : TextFormat.moment(each.nextAt())),
+                                        column(
+                                                "LAST OPERATION",
+                                                each ->
+                                                        OperationCommands.summary(
+                                                                each.lastOperation()))),
+                                "There are no schedules."),
+                PlainCommand.of("pause", AutomationEndpoints.PAUSE_SCHEDULE, "Suspend a schedule")
+                        .saying(each -> sentence("Paused", each)),
+                PlainCommand.of(
+                                "resume",
+                                AutomationEndpoints.RESUME_SCHEDULE,
+                                "Continue a paused schedule")
+                        .saying(each -> sentence("Resumed", each)),
+                PlainCommand.of("delete", AutomationEndpoints.DELETE_SCHEDULE, "Delete a schedule")
+                        .saying(each -> sentence("Deleted", each)));
     }
 
     @Command(name = "set", description = "Create or replace a schedule")
@@ -51,47 +93,12 @@ public final class ScheduleCommands {
                         every.map(text -> Durations.parse(text).toMillis()),
                         cron,
                         zone);
-        return answer(
-                "Set", session.node().automations().putSchedule(address.graph(), name, request));
-    }
-
-    @Command(name = "list", description = "List the schedules of a graph")
-    int list(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
-        List<Schedule> schedules = session.node().automations().schedules(address.graph());
-        Table table = Table.of("SCHEDULE", "ACTION", "BRANCH", "WHEN", "NEXT", "LAST OPERATION");
-        for (Schedule each : schedules) {
-            table.row(
-                    each.name(),
-                    each.action(),
-                    each.branch().orElse(""),
-                    when(each),
-                    each.paused() ? "paused" : TextFormat.moment(each.nextAt()),
-                    OperationCommands.summary(each.lastOperation()));
-        }
-        return session.answer(schedules, _ -> session.table(table, "There are no schedules."));
-    }
-
-    @Command(name = "pause", description = "Suspend a schedule")
-    int pause(
-            @Parameters(paramLabel = "GRAPH") GraphAddress address,
-            @Parameters(paramLabel = "NAME") String name) {
-        return answer("Paused", session.node().automations().pauseSchedule(address.graph(), name));
-    }
-
-    @Command(name = "resume", description = "Continue a paused schedule")
-    int resume(
-            @Parameters(paramLabel = "GRAPH") GraphAddress address,
-            @Parameters(paramLabel = "NAME") String name) {
-        return answer(
-                "Resumed", session.node().automations().resumeSchedule(address.graph(), name));
-    }
-
-    @Command(name = "delete", description = "Delete a schedule")
-    int delete(
-            @Parameters(paramLabel = "GRAPH") GraphAddress address,
-            @Parameters(paramLabel = "NAME") String name) {
-        return answer(
-                "Deleted", session.node().automations().deleteSchedule(address.graph(), name));
+        return session.answer(
+                session.node()
+                        .call(
+                                AutomationEndpoints.PUT_SCHEDULE,
+                                new PutScheduleRequest(address.graph(), name, request)),
+                schedule -> session.print(sentence("Set", schedule)));
     }
 
     private static String when(Schedule schedule) {
@@ -101,17 +108,9 @@ public final class ScheduleCommands {
                         () -> schedule.cron().orElseThrow() + " " + schedule.zone().orElseThrow());
     }
 
-    private int answer(String verb, Schedule schedule) {
-        return session.answer(
-                schedule,
-                each ->
-                        session.print(
-                                "%s the schedule %s of %s: %s, %s"
-                                        .formatted(
-                                                verb,
-                                                each.name(),
-                                                each.graph(),
-                                                each.action(),
-                                                when(each))));
+    private static String sentence(String verb, Schedule schedule) {
+        return "%s the schedule %s of %s: %s, %s"
+                .formatted(
+                        verb, schedule.name(), schedule.graph(), schedule.action(), when(schedule));
     }
 }

@@ -1,8 +1,13 @@
 package dev.hedgerow.cli.automation;
 
+import static dev.hedgerow.cli.terminal.Table.column;
+
 import dev.hedgerow.api.Automation;
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.AutomationEndpoints.PutWebhookRequest;
 import dev.hedgerow.cli.command.OperationCommands;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import java.util.List;
@@ -15,11 +20,40 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "webhook",
         description = "Set, list, test and delete webhooks for failures, reviews and commits")
-public final class WebhookCommands {
+public final class WebhookCommands implements PlainCommand.Group {
     private final Session session;
 
     public WebhookCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "list",
+                                AutomationEndpoints.LIST_WEBHOOKS,
+                                "List the webhooks and their last deliveries")
+                        .listing(
+                                Automation.Webhooks::webhooks,
+                                Table.with(
+                                        column("WEBHOOK", Automation.Webhook::name),
+                                        column("RECEIVER", Automation.Webhook::origin),
+                                        column("EVENTS", each -> String.join(", ", each.events())),
+                                        column("GRAPH", WebhookCommands::graph),
+                                        column(
+                                                "LAST OPERATION",
+                                                each ->
+                                                        OperationCommands.summary(
+                                                                each.lastOperation()))),
+                                "There are no webhooks."),
+                PlainCommand.of(
+                                "test",
+                                AutomationEndpoints.TEST_WEBHOOK,
+                                "Send the event webhook.test, and follow its delivery")
+                        .then(started -> OperationCommands.watch(session, started.id())),
+                PlainCommand.of("delete", AutomationEndpoints.DELETE_WEBHOOK, "Delete a webhook")
+                        .saying(webhook -> "Deleted the webhook " + webhook.name()));
     }
 
     @Command(name = "set", description = "Create or replace a webhook, and print its new secret")
@@ -46,37 +80,16 @@ public final class WebhookCommands {
                         graph.map(GraphAddress::graph),
                         graph.flatMap(GraphAddress::at));
         return session.answer(
-                session.node().automations().putWebhook(name, request),
+                session.node()
+                        .call(
+                                AutomationEndpoints.PUT_WEBHOOK,
+                                new PutWebhookRequest(name, request)),
                 webhook -> session.print(webhook.secret().orElseThrow()));
     }
 
-    @Command(name = "list", description = "List the webhooks and their last deliveries")
-    int list() {
-        List<Automation.Webhook> webhooks = session.node().automations().webhooks();
-        Table table = Table.of("WEBHOOK", "RECEIVER", "EVENTS", "GRAPH", "LAST OPERATION");
-        for (Automation.Webhook each : webhooks) {
-            table.row(
-                    each.name(),
-                    each.origin(),
-                    String.join(", ", each.events()),
-                    each.graph()
-                            .map(graph -> new GraphAddress(graph, each.branch()).address())
-                            .orElse("all"),
-                    OperationCommands.summary(each.lastOperation()));
-        }
-        return session.answer(webhooks, _ -> session.table(table, "There are no webhooks."));
-    }
-
-    @Command(name = "test", description = "Send the event webhook.test, and follow its delivery")
-    int test(@Parameters(paramLabel = "NAME") String name) {
-        return OperationCommands.watch(
-                session, session.node().automations().testWebhook(name).id());
-    }
-
-    @Command(name = "delete", description = "Delete a webhook")
-    int delete(@Parameters(paramLabel = "NAME") String name) {
-        return session.answer(
-                session.node().automations().deleteWebhook(name),
-                _ -> session.print("Deleted the webhook " + name));
+    private static String graph(Automation.Webhook webhook) {
+        return webhook.graph()
+                .map(graph -> new GraphAddress(graph, webhook.branch()).address())
+                .orElse("all");
     }
 }

@@ -1,16 +1,19 @@
 package dev.hedgerow.cli.command;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.admin.PlacementOptions;
 import dev.hedgerow.cli.imports.GraphConversion;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.InputFiles;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -37,7 +40,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "graph",
         description = "Create, list, show, copy and delete graphs, and limit their history")
-public final class GraphCommands {
+public final class GraphCommands implements PlainCommand.Group {
     static final String SCHEMA =
             "The schema; 'hedgerow help schema-language' explains the language";
 
@@ -45,6 +48,26 @@ public final class GraphCommands {
 
     public GraphCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "compact",
+                                StorageEndpoints.COMPACT_GRAPH,
+                                "Free the disk space of history that the retention does not keep")
+                        .then(started -> OperationCommands.watch(session, started.id())),
+                PlainCommand.of(
+                                "hibernate",
+                                ArchiveEndpoints.HIBERNATE_GRAPH,
+                                "Keep a graph in the archive until its next request")
+                        .then(started -> OperationCommands.watch(session, started.id())),
+                PlainCommand.of(
+                                "wake",
+                                ArchiveEndpoints.WAKE_GRAPH,
+                                "Wake a hibernated graph ahead of its next request")
+                        .saying(graph -> graph.name() + " is awake"));
     }
 
     @Command(
@@ -242,14 +265,6 @@ public final class GraphCommands {
     }
 
     @Command(
-            name = "compact",
-            description = "Free the disk space of history that the retention does not keep")
-    int compact(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        return OperationCommands.watch(
-                session, session.node().graphs().compact(graphAddress.graph()).id());
-    }
-
-    @Command(
             name = "move",
             description = "Move a graph with its history and subgraphs to another cell")
     int move(
@@ -275,18 +290,6 @@ public final class GraphCommands {
         return noWait
                 ? session.answer(started, o -> session.print("Started %s".formatted(o.id())))
                 : OperationCommands.watch(session, started.id());
-    }
-
-    @Command(name = "hibernate", description = "Keep a graph in the archive until its next request")
-    int hibernate(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
-        return OperationCommands.watch(
-                session, session.node().graphs().hibernate(address.graph()).id());
-    }
-
-    @Command(name = "wake", description = "Wake a hibernated graph ahead of its next request")
-    int wake(@Parameters(paramLabel = "GRAPH") GraphAddress address) {
-        Graph graph = session.node().graphs().wake(address.graph());
-        return session.answer(graph, _ -> session.print(graph.name() + " is awake"));
     }
 
     private static String describe(Operation operation) {

@@ -1,6 +1,8 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -13,13 +15,24 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code table key create|list|revoke} for access keys of the DynamoDB API. */
 @Command(name = "key", description = "Create, list and revoke access keys of the DynamoDB API")
-public final class KeyCommands {
-    private static final int LISTED = 1000;
+public final class KeyCommands implements PlainCommand.Group {
 
     private final Session session;
 
     public KeyCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "list",
+                                TableEndpoints.LIST_KEYS,
+                                "List the keys, without their secrets")
+                        .printing(this::printAll),
+                PlainCommand.of("revoke", TableEndpoints.REVOKE_KEY, "Revoke a key")
+                        .saying(key -> "Revoked %s of %s".formatted(key.id(), key.name())));
     }
 
     @Command(
@@ -53,7 +66,7 @@ public final class KeyCommands {
                         Optional.ofNullable(tables),
                         Optional.ofNullable(actions),
                         valid.map(text -> TokenCommands.Durations.parse(text).toSeconds()));
-        AccessKey made = session.node().keys().create(requested);
+        AccessKey made = session.node().call(TableEndpoints.CREATE_KEY, requested);
         return session.answer(
                 made,
                 key -> {
@@ -67,9 +80,7 @@ public final class KeyCommands {
                 });
     }
 
-    @Command(name = "list", description = "List the keys, without their secrets")
-    int list() {
-        AccessKey.Page page = session.node().keys().list(Optional.of(LISTED), Optional.empty());
+    private void printAll(AccessKey.Page page) {
         Table table = Table.of("KEY", "NAME", "FOR", "BY", "CREATED", "EXPIRES");
         for (AccessKey key : page.keys()) {
             table.row(
@@ -80,16 +91,7 @@ public final class KeyCommands {
                     TextFormat.moment(Optional.of(key.createdAt())),
                     key.expiresAt().isEmpty() ? "never" : TextFormat.moment(key.expiresAt()));
         }
-        return session.answer(page, _ -> session.table(table, "There are no keys."));
-    }
-
-    @Command(name = "revoke", description = "Revoke a key")
-    int revoke(
-            @Parameters(paramLabel = "KEY", description = "Its id, from 'hedgerow table key list'")
-                    String id) {
-        AccessKey.Revoked revoked = session.node().keys().revoke(id);
-        return session.answer(
-                revoked, r -> session.print("Revoked %s of %s".formatted(r.id(), r.name())));
+        session.table(table, "There are no keys.");
     }
 
     private static String scope(AccessKey key) {

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cli.session.Session;
@@ -30,8 +31,8 @@ public final class NodeCommands {
             description = "Show the state of the server, its graphs and running operations")
     int status() {
         HedgerowClient node = session.node();
-        NodeStatus.Version version = node.node().version();
-        NodeStatus.Health health = node.node().ready();
+        NodeStatus.Version version = node.call(NodeEndpoints.VERSION);
+        NodeStatus.Health health = node.call(NodeEndpoints.READINESS);
         Graph.Page graphs = node.graphs().whole(Optional.empty());
         graphs.offline().map(GraphCommands::offline).ifPresent(session.terminal().err()::println);
         Optional<Operation.Page> inFlight = inFlight(node);
@@ -93,7 +94,7 @@ public final class NodeCommands {
         Map<String, String> versions = new LinkedHashMap<>();
         versions.put("command", Versions.own());
         try {
-            NodeStatus.Version version = session.node().node().version();
+            NodeStatus.Version version = session.node().call(NodeEndpoints.VERSION);
             versions.put("node", version.version());
             versions.put("java", version.java());
             versions.put("storage", version.storage());

@@ -1,12 +1,18 @@
 package dev.hedgerow.cli.command;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Release.Freshness;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.session.Session;
@@ -67,13 +73,23 @@ final class NodeDiagnosis {
 
     List<CheckResult> findings() {
         HedgerowClient node = session.node();
-        NodeStatus.Version version = node.node().version();
+        NodeStatus.Version version = node.call(NodeEndpoints.VERSION);
         good("node", "%s answers, %s".formatted(node.address().url(), version.version()));
         version(version);
         if (ready(node) && access(node)) {
             cluster(node);
             acrossCells("graphs", () -> graphs(node));
-            acrossCells("sources", () -> node.sources().list().forEach(this::source));
+            acrossCells(
+                    "sources",
+                    () ->
+                            node
+                                    .pages(
+                                            SourceEndpoints.LIST_SOURCES,
+                                            page -> new ListSourcesRequest(Optional.empty(), page))
+                                    .stream()
+                                    .flatMap(page -> page.sources().stream())
+                                    .toList()
+                                    .forEach(this::source));
             operations(node);
             volumes(node);
         }
@@ -125,7 +141,7 @@ final class NodeDiagnosis {
     /** Returns false if the node cannot answer the other checks. */
     private boolean ready(HedgerowClient node) {
         try {
-            node.node().ready();
+            node.call(NodeEndpoints.READINESS);
             good("ready", "it takes requests");
             return true;
         } catch (ClientException e) {
@@ -145,7 +161,7 @@ final class NodeDiagnosis {
     private void cluster(HedgerowClient node) {
         List<Cluster.Group> groups;
         try {
-            groups = node.cluster().ranges().groups();
+            groups = node.call(ClusterEndpoints.LIST_RANGES).groups();
         } catch (ClientException e) {
             if (e.failure().equals(Optional.of(Failure.WRONG_STATE))) {
                 good("cluster", "the node runs alone");
@@ -208,7 +224,7 @@ final class NodeDiagnosis {
     /** Checks whether there is a token for the other checks. */
     private boolean access(HedgerowClient node) {
         try {
-            Token.Self self = node.tokens().self();
+            Token.Self self = node.call(AccessEndpoints.SHOW_OWN_TOKEN);
             good(
                     "token",
                     "%s, to %s %s"
@@ -303,7 +319,10 @@ final class NodeDiagnosis {
     private void volumes(HedgerowClient node) {
         List<Volume> volumes;
         try {
-            volumes = node.fleet().volumes();
+            volumes =
+                    node.pages(FleetEndpoints.LIST_VOLUMES, page -> page).stream()
+                            .flatMap(page -> page.volumes().stream())
+                            .toList();
         } catch (ClientException e) {
             if (e.kind() == Failure.Kind.NOT_ALLOWED) {
                 good("volumes", "not checked: this token sees only some graphs");

@@ -2,9 +2,11 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.OperationEndpoints;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.JsonOutput;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.StepProgress;
@@ -22,11 +24,31 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code operation start|list|show|watch|cancel|retry}. */
 @Command(name = "operation", description = "Start, list, watch and cancel durable operations")
-public final class OperationCommands {
+public final class OperationCommands implements PlainCommand.Group {
     private final Session session;
 
     public OperationCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "show",
+                                OperationEndpoints.SHOW_OPERATION,
+                                "Show an operation and its steps")
+                        .printing(this::print),
+                PlainCommand.of(
+                                "cancel",
+                                OperationEndpoints.CANCEL_OPERATION,
+                                "Cancel an operation at its next step")
+                        .saying(o -> "%s %s is %s".formatted(o.kind(), o.id(), o.state())),
+                PlainCommand.of(
+                                "retry",
+                                OperationEndpoints.RETRY_OPERATION,
+                                "Run a failed or cancelled operation again")
+                        .then(started -> watch(session, started.id())));
     }
 
     @Command(name = "list", description = "List operations, newest first")
@@ -69,37 +91,19 @@ public final class OperationCommands {
                 ", ", operation.targets().stream().map(Operation.Target::text).distinct().toList());
     }
 
-    @Command(name = "show", description = "Show an operation and its steps")
-    int show(@Parameters(paramLabel = "OPERATION") String id) {
-        return session.answer(
-                session.node().operations().show(id),
-                operation -> {
-                    table(List.of(operation)).print(session.terminal());
-                    new StepProgress(session.terminal(), "  ").accept(operation);
-                    operation
-                            .blockedBy()
-                            .forEach(each ->
-                                    session.print(
-                                            "  waits for %s %s".formatted(each.kind(), each.id())));
-                    report(operation).ifPresent(report -> SchemaCommands.report(session, report));
-                });
+    private void print(Operation operation) {
+        table(List.of(operation)).print(session.terminal());
+        new StepProgress(session.terminal(), "  ").accept(operation);
+        operation
+                .blockedBy()
+                .forEach(each ->
+                        session.print("  waits for %s %s".formatted(each.kind(), each.id())));
+        report(operation).ifPresent(report -> SchemaCommands.report(session, report));
     }
 
     @Command(name = "watch", description = "Follow an operation until it has ended")
     int watch(@Parameters(paramLabel = "OPERATION") String id) {
         return watch(session, id);
-    }
-
-    @Command(name = "cancel", description = "Cancel an operation at its next step")
-    int cancel(@Parameters(paramLabel = "OPERATION") String id) {
-        return session.answer(
-                session.node().operations().cancel(id),
-                o -> session.print("%s %s is %s".formatted(o.kind(), o.id(), o.state())));
-    }
-
-    @Command(name = "retry", description = "Run a failed or cancelled operation again")
-    int retry(@Parameters(paramLabel = "OPERATION") String id) {
-        return watch(session, session.node().operations().retry(id).id());
     }
 
     @Command(name = "start", description = "Start an action, which can wait for other operations")

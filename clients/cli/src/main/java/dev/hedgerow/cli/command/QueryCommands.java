@@ -3,6 +3,8 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.QueryEndpoints.OfQuery;
 import dev.hedgerow.cli.query.Arguments;
 import dev.hedgerow.cli.query.CypherShell;
 import dev.hedgerow.cli.query.GqOption;
@@ -127,11 +129,11 @@ public final class QueryCommands {
                     Optional<String> cancelled) {
         if (cancelled.isPresent()) {
             return session.answer(
-                    session.node().queries().cancel(cancelled.get()),
+                    session.node().call(QueryEndpoints.CANCEL_QUERY, new OfQuery(cancelled.get())),
                     query -> session.print("cancelled " + query.id()));
         }
         return session.answer(
-                session.node().queries().running(),
+                session.node().call(QueryEndpoints.LIST_QUERIES).queries(),
                 running -> {
                     Table table = Table.of("ID", "GRAPH", "SINCE", "QUERY");
                     running.forEach(query ->

@@ -2,7 +2,9 @@ package dev.hedgerow.cli.command;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "review",
         description = "Open, inspect and merge reviews (requests to merge a branch)")
-public final class ReviewCommands {
+public final class ReviewCommands implements PlainCommand.Group {
     private static final int CHANGES = 1_000;
 
     /** The places of violations that prevent even a preview. */
@@ -37,6 +39,18 @@ public final class ReviewCommands {
 
     public ReviewCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "undo",
+                                ReviewEndpoints.UNDO_REVIEW,
+                                "Open a review that undoes a merged one")
+                        .saying(r ->
+                                "Opened a review of %s into %s of %s: %s"
+                                        .formatted(r.from(), r.into(), r.graph(), r.id())));
     }
 
     @Command(name = "open", description = "Open a review of a branch")
@@ -363,18 +377,6 @@ public final class ReviewCommands {
                         session.print(
                                 "Merged %s into %s of %s: %s"
                                         .formatted(id, r.branch(), r.graph(), r.commit())));
-    }
-
-    @Command(name = "undo", description = "Open a review that undoes a merged one")
-    int undo(
-            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "REVIEW") String id) {
-        return session.answer(
-                session.node().graph(graphAddress.graph()).undoReview(id),
-                r ->
-                        session.print(
-                                "Opened a review of %s into %s of %s: %s"
-                                        .formatted(r.from(), r.into(), r.graph(), r.id())));
     }
 
     @Command(name = "close", description = "Close a review without a merge")

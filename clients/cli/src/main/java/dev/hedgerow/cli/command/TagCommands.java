@@ -1,7 +1,11 @@
 package dev.hedgerow.cli.command;
 
+import static dev.hedgerow.cli.terminal.Table.column;
+
+import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
@@ -14,11 +18,35 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code tag create|list|delete}. */
 @Command(name = "tag", description = "Give commits permanent names")
-public final class TagCommands {
+public final class TagCommands implements PlainCommand.Group {
     private final Session session;
 
     public TagCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of("list", BranchEndpoints.LIST_TAGS, "List the tags of a graph")
+                        .listing(
+                                History.Tags::tags,
+                                Table.with(
+                                        column("TAG", History.Tag::name),
+                                        column("COMMIT", History.Tag::commit),
+                                        column(
+                                                "CREATED",
+                                                tag -> TextFormat.moment(tag.createdAt())),
+                                        column("BY", History.Tag::actor),
+                                        column("MESSAGE", History.Tag::message)),
+                                "There are no tags."),
+                PlainCommand.of(
+                                "delete",
+                                BranchEndpoints.DELETE_TAG,
+                                "Delete a tag; its commit then follows the retention")
+                        .saying(tag ->
+                                "Deleted tag %s of %s, was %s"
+                                        .formatted(tag.name(), tag.graph(), tag.commit())));
     }
 
     @Command(
@@ -53,32 +81,5 @@ public final class TagCommands {
                         session.print(
                                 "Tagged %s of %s as %s"
                                         .formatted(tag.commit(), tag.graph(), tag.name())));
-    }
-
-    @Command(name = "list", description = "List the tags of a graph")
-    int list(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
-        List<History.Tag> tags = session.node().graph(graphAddress.graph()).tags();
-        Table table = Table.of("TAG", "COMMIT", "CREATED", "BY", "MESSAGE");
-        for (History.Tag tag : tags) {
-            table.row(
-                    tag.name(),
-                    tag.commit(),
-                    TextFormat.moment(tag.createdAt()),
-                    tag.actor(),
-                    tag.message());
-        }
-        return session.answer(tags, _ -> session.table(table, "There are no tags."));
-    }
-
-    @Command(name = "delete", description = "Delete a tag; its commit then follows the retention")
-    int delete(
-            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
-            @Parameters(paramLabel = "NAME") String name) {
-        return session.answer(
-                session.node().graph(graphAddress.graph()).deleteTag(name),
-                tag ->
-                        session.print(
-                                "Deleted tag %s of %s, was %s"
-                                        .formatted(name, tag.graph(), tag.commit())));
     }
 }

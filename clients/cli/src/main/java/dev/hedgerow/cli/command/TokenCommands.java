@@ -1,6 +1,8 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
@@ -16,13 +18,29 @@ import picocli.CommandLine.Parameters;
 
 /** The commands {@code token create|list|revoke|self} for access tokens. */
 @Command(name = "token", description = "Create, list and revoke access tokens")
-public final class TokenCommands {
-    private static final int LISTED = 1000;
+public final class TokenCommands implements PlainCommand.Group {
 
     private final Session session;
 
     public TokenCommands(Session session) {
         this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of(
+                                "list",
+                                AccessEndpoints.LIST_TOKENS,
+                                "List the tokens, without their secrets")
+                        .printing(this::printAll),
+                PlainCommand.of("revoke", AccessEndpoints.REVOKE_TOKEN, "Revoke a token")
+                        .then(this::revoked),
+                PlainCommand.of(
+                                "self",
+                                AccessEndpoints.SHOW_OWN_TOKEN,
+                                "Show the token that this command uses, and its rights")
+                        .saying(TokenCommands::describe));
     }
 
     /** The permissions of a token. */
@@ -76,7 +94,7 @@ public final class TokenCommands {
                         branches,
                         Optional.ofNullable(queries),
                         valid.map(text -> Durations.parse(text).toSeconds()));
-        Token made = session.node().tokens().create(requested);
+        Token made = session.node().call(AccessEndpoints.CREATE_TOKEN, requested);
         return session.answer(made, this::print);
     }
 
@@ -93,9 +111,7 @@ public final class TokenCommands {
                                         scope(token.graphs(), token.branches(), token.queries())));
     }
 
-    @Command(name = "list", description = "List the tokens, without their secrets")
-    int list() {
-        Token.Page page = session.node().tokens().list(Optional.of(LISTED), Optional.empty());
+    private void printAll(Token.Page page) {
         Table table = Table.of("TOKEN", "NAME", "RIGHT", "FOR", "BY", "CREATED", "EXPIRES");
         for (Token token : page.tokens()) {
             table.row(
@@ -107,14 +123,10 @@ public final class TokenCommands {
                     TextFormat.moment(Optional.of(token.createdAt())),
                     token.expiresAt().isEmpty() ? "never" : TextFormat.moment(token.expiresAt()));
         }
-        return session.answer(page, p -> session.table(table, "There are no tokens."));
+        session.table(table, "There are no tokens.");
     }
 
-    @Command(name = "revoke", description = "Revoke a token")
-    int revoke(
-            @Parameters(paramLabel = "TOKEN", description = "Its id, from 'hedgerow token list'")
-                    String id) {
-        Token.Revoked revoked = session.node().tokens().revoke(id);
+    private int revoked(Token.Revoked revoked) {
         revoked.unconfirmed()
                 .ifPresent(nodes ->
                         session.terminal()
@@ -126,19 +138,13 @@ public final class TokenCommands {
                 revoked, r -> session.print("Revoked %s of %s".formatted(r.id(), r.name())));
     }
 
-    @Command(name = "self", description = "Show the token that this command uses, and its rights")
-    int self() {
-        Token.Self self = session.node().tokens().self();
-        return session.answer(
-                self,
-                s ->
-                        session.print(
-                                "%s of the tenant %s, to %s %s"
-                                        .formatted(
-                                                s.name(),
-                                                s.tenant(),
-                                                s.right(),
-                                                scope(s.graphs(), s.branches(), s.queries()))));
+    private static String describe(Token.Self self) {
+        return "%s of the tenant %s, to %s %s"
+                .formatted(
+                        self.name(),
+                        self.tenant(),
+                        self.right(),
+                        scope(self.graphs(), self.branches(), self.queries()));
     }
 
     static String scope(

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Token;
@@ -74,8 +75,8 @@ final class AgentScript {
 
     private McpMessages agent() {
         String token =
-                person.tokens()
-                        .create(
+                person.call(
+                                AccessEndpoints.CREATE_TOKEN,
                                 new Token.CreateToken(
                                         "agent",
                                         Optional.of("write"),

@@ -1,6 +1,8 @@
 package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Instance;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
@@ -53,7 +55,8 @@ final class DemoCluster implements DemoNodes {
             nodes.add(joining);
             joining.addFlags(ADDRESS);
             joining.set("HEDGEROW_JOIN", first.url());
-            joining.set("HEDGEROW_JOIN_TOKEN", member.cluster().createToken().token());
+            joining.set(
+                    "HEDGEROW_JOIN_TOKEN", member.call(ClusterEndpoints.CREATE_JOIN_TOKEN).token());
             starting.add(
                     Task.start(
                             environment.threads(),
@@ -83,13 +86,16 @@ final class DemoCluster implements DemoNodes {
     NodeProcess leader() {
         HedgerowClient client = client();
         String leader =
-                client.cluster().show().members().stream()
+                client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                         .filter(member -> member.role().equals("leader"))
                         .map(Cluster.Member::node)
                         .findFirst()
                         .orElse("");
         Optional<String> address =
-                client.fleet().instances().stream()
+                client.pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                        .flatMap(page -> page.instances().stream())
+                        .toList()
+                        .stream()
                         .filter(instance -> instance.id().equals(leader))
                         .map(Instance::address)
                         .findFirst();

@@ -1,5 +1,8 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.cli.admin.CellCommands;
@@ -53,7 +56,9 @@ final class DemoFleet implements DemoNodes {
         NodeProcess node = node(name, 0, flags);
         node.set(
                 "HEDGEROW_CELL_TOKEN",
-                client.fleet().createCell(name, Optional.empty()).token().orElseThrow());
+                client.call(FleetEndpoints.CREATE_CELL, new Cell.CreateCell(name, Optional.empty()))
+                        .token()
+                        .orElseThrow());
         var _ = node.begin();
         return node;
     }
@@ -66,7 +71,12 @@ final class DemoFleet implements DemoNodes {
                 List.of(cell(client, "east"), cell(client, ON_VOLUME, "--on-volume"));
         var _ = node("spare", 0, "--on-volume").begin();
         // a local volume reserves nothing; this one has the same free space as the other cells
-        await(client, client.machines().createVolume(instance(client, "new"), VOLUME_GIB));
+        await(
+                client,
+                client.call(
+                        FleetEndpoints.START_PROVIDER_TASK,
+                        Volume.ProviderTask.sized(
+                                "create-volume", instance(client, "new"), VOLUME_GIB)));
         cells.forEach(NodeProcess::awaitStart);
         out.line(
                 "Three cells form a fleet after %s; all requests go to %s"
@@ -76,7 +86,7 @@ final class DemoFleet implements DemoNodes {
                 () -> {
                     IntStream.rangeClosed(1, CUSTOMERS)
                             .forEach(number -> client.graphs().create("cust/" + number));
-                    out.table(CellCommands.table(client.fleet().cells()));
+                    out.table(CellCommands.table(client.call(FleetEndpoints.LIST_CELLS).cells()));
                 });
         return client;
     }
@@ -88,7 +98,7 @@ final class DemoFleet implements DemoNodes {
                 !end.passed(clock);
                 clock.sleep(Duration.ofMillis(100))) {
             Optional<Volume.Machine> found =
-                    client.machines().show().instances().stream()
+                    client.call(FleetEndpoints.SHOW_PROVIDER).instances().stream()
                             .filter(each -> each.state().equals(state))
                             .findFirst();
             if (found.isPresent()) {
@@ -120,7 +130,7 @@ final class DemoFleet implements DemoNodes {
 
     private void move(String name) {
         HedgerowClient client = control.client(PATIENCE);
-        String from = client.fleet().placement(name).cell();
+        String from = client.call(FleetEndpoints.SHOW_PLACEMENT, new OfGraph(name)).cell();
         String to = from.equals(ON_VOLUME) ? "east" : ON_VOLUME;
         // this client repeats nothing, so any failed request ends the demo
         var writer = new DemoWriter(out, control.client(Duration.ZERO).graph(name), environment);
@@ -146,14 +156,18 @@ final class DemoFleet implements DemoNodes {
         String spare = instance(client, "spare");
         Objects.requireNonNull(nodes.remove(ON_VOLUME)).kill();
         long begun = out.now();
-        await(client, client.machines().replace(old, Optional.of(spare)));
+        await(
+                client,
+                client.call(
+                        FleetEndpoints.START_PROVIDER_TASK,
+                        Volume.ProviderTask.replace(old, Optional.of(spare))));
         if (!heads(client).equals(before)) {
             throw HedgerowException.of(Failure.CORRUPT, "The graphs differ after the replacement");
         }
         out.line(
                 "replaced in %s; all %d graphs have their last commits"
                         .formatted(out.since(begun), before.size()));
-        out.table(CellCommands.table(client.fleet().cells()));
+        out.table(CellCommands.table(client.call(FleetEndpoints.LIST_CELLS).cells()));
     }
 
     private static List<String> heads(HedgerowClient client) {

@@ -1,6 +1,11 @@
 package dev.hedgerow.cli.imports;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.SourceEndpoints.AddSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ChangeSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.ProgressBar;
@@ -79,7 +84,8 @@ public final class SourceCommands {
                     Optional<Path> save,
             @Mixin UpstreamOptions options)
             throws IOException {
-        Source.Plan plan = session.node().sources().plan(options.of(session, address));
+        Source.Plan plan =
+                session.node().call(SourceEndpoints.PLAN_SOURCE, options.of(session, address));
         if (save.isPresent()) {
             Files.writeString(
                     save.get(),
@@ -149,16 +155,19 @@ public final class SourceCommands {
             if (e.failure().filter(Failure.GRAPH_NOT_FOUND::equals).isEmpty()) {
                 throw e;
             }
-            requireNoProblems(session.node().sources().plan(request.upstream()), SAVE);
+            requireNoProblems(
+                    session.node().call(SourceEndpoints.PLAN_SOURCE, request.upstream()), SAVE);
             session.node().graphs().create(graph, Schemas.TYPED);
         }
-        return await(session.node().sources().add(graph, request));
+        return await(
+                session.node()
+                        .call(SourceEndpoints.ADD_SOURCE, new AddSourceRequest(graph, request)));
     }
 
     @Command(name = "show", description = "Show a source with its freshness and last failure")
     int show(@Parameters(paramLabel = "GRAPH") String graph) {
         return session.answer(
-                session.node().sources().show(graph),
+                session.node().call(SourceEndpoints.SHOW_SOURCE, new OfGraph(graph)),
                 source -> {
                     print(source);
                     printFailure(source);
@@ -167,7 +176,15 @@ public final class SourceCommands {
 
     @Command(name = "list", description = "List the sources")
     int list() {
-        List<Source> sources = session.node().sources().list();
+        List<Source> sources =
+                session
+                        .node()
+                        .pages(
+                                SourceEndpoints.LIST_SOURCES,
+                                page -> new ListSourcesRequest(Optional.empty(), page))
+                        .stream()
+                        .flatMap(page -> page.sources().stream())
+                        .toList();
         Table table = Table.of("GRAPH", "ADDRESS", "MODE", "STATE");
         sources.forEach(each -> table.row(each.graph(), each.address(), each.mode(), state(each)));
         return session.answer(sources, _ -> session.table(table, "There are no sources."));
@@ -208,12 +225,15 @@ public final class SourceCommands {
     @Command(name = "remove", description = "Remove a source; the graph keeps its rows")
     int remove(@Parameters(paramLabel = "GRAPH") String graph) {
         return session.answer(
-                session.node().sources().remove(graph),
+                session.node().call(SourceEndpoints.REMOVE_SOURCE, new OfGraph(graph)),
                 _ -> session.print("Removed the source of " + graph));
     }
 
     private Source change(String graph, String action) {
-        return session.node().sources().change(graph, action);
+        return session.node()
+                .call(
+                        SourceEndpoints.CHANGE_SOURCE,
+                        new ChangeSourceRequest(graph, new Source.ChangeSource(action)));
     }
 
     private int await(Source before) {
@@ -221,8 +241,8 @@ public final class SourceCommands {
         try (var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             source =
                     session.node()
-                            .sources()
-                            .await(
+                            .operations()
+                            .awaitSource(
                                     before,
                                     operation ->
                                             operation

@@ -1,5 +1,7 @@
 package dev.hedgerow.cli.query;
 
+import dev.hedgerow.api.QueryEndpoints;
+import dev.hedgerow.api.QueryEndpoints.OfQuery;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import java.util.function.Supplier;
@@ -25,7 +27,7 @@ public final class QueryCancellation {
 
     static void cancel(HedgerowClient node, String id) {
         try {
-            var _ = node.queries().cancel(id);
+            var _ = node.call(QueryEndpoints.CANCEL_QUERY, new OfQuery(id));
         } catch (ClientException _) {
             // it has ended, or the node cannot be reached
         }

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +16,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Creates subcommands from annotated methods. Picocli would call the methods on the object of the
- * parent command and count its options among their parameters. This class calls them on their own
- * object.
+ * Creates subcommands from annotated methods and from {@link PlainCommand}s. Picocli would call the
+ * methods on the object of the parent command and count its options among their parameters. This
+ * class calls them on their own object.
  */
 public final class SubcommandBinder {
+    private final Session session;
     private final CurrentGraph currentGraph;
 
-    /**
-     * @param currentGraph replaces {@code .} in arguments
-     */
-    public SubcommandBinder(CurrentGraph currentGraph) {
-        this.currentGraph = currentGraph;
+    public SubcommandBinder(Session session) {
+        this.session = session;
+        this.currentGraph = session.current();
     }
 
     /**
@@ -52,9 +52,14 @@ public final class SubcommandBinder {
         Command noun = holder.getClass().getAnnotation(Command.class);
         CommandSpec spec = withHelp(CommandSpec.create());
         spec.usageMessage().description(noun.description());
+        var commands = new TreeMap<String, CommandSpec>();
         for (Method method : CommandLine.getCommandMethods(holder.getClass(), null)) {
-            spec.addSubcommand(nameOf(method), bound(holder, method));
+            commands.put(nameOf(method), bound(holder, method));
         }
+        if (holder instanceof PlainCommand.Group group) {
+            group.plainCommands().forEach(plain -> commands.put(plain.name(), bound(plain)));
+        }
+        commands.forEach(spec::addSubcommand);
         parent.addSubcommand(noun.name(), spec);
     }
 
@@ -93,6 +98,15 @@ public final class SubcommandBinder {
                                 .map(this::value),
                         mixins.stream().map(CommandSpec::userObject))
                 .toArray();
+    }
+
+    private CommandSpec bound(PlainCommand command) {
+        var arguments = new RequestArguments(command.endpoint(), this::value);
+        Callable<Integer> call = () -> command.action().run(session, arguments);
+        CommandSpec spec = CommandSpec.wrapWithoutInspection(call);
+        arguments.specs().forEach(spec::add);
+        spec.usageMessage().description(command.description().toArray(String[]::new));
+        return withHelp(spec);
     }
 
     private CommandSpec bound(Object holder, Method method) {

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.terminal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Prints rows with column headings on a terminal or to a file. Numbers are aligned to the right. On
@@ -30,6 +31,28 @@ public final class Table {
             names.add(TextFormat.plain(right[i] ? headings[i].substring(1) : headings[i]));
         }
         return new Table(names, right);
+    }
+
+    /** A heading as for {@link #of(String...)}, and the cell of an item. */
+    public record Column<T>(String heading, Function<T, String> cell) {}
+
+    public static <T> Column<T> column(String heading, Function<T, String> cell) {
+        return new Column<>(heading, cell);
+    }
+
+    /** Creates tables with a row for each item. */
+    @SafeVarargs
+    public static <T> Function<List<T>, Table> with(Column<T>... columns) {
+        var all = new ArrayList<Column<T>>();
+        for (Column<T> column : columns) {
+            all.add(column);
+        }
+        return items -> {
+            Table table = of(all.stream().map(Column::heading).toArray(String[]::new));
+            items.forEach(
+                    item -> table.row(all.stream().map(each -> each.cell().apply(item)).toList()));
+            return table;
+        };
     }
 
     /** Adds a row with as many cells as there are headings. */

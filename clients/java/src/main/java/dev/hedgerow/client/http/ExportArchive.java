@@ -1,5 +1,7 @@
 package dev.hedgerow.client.http;
 
+import dev.hedgerow.api.ArchiveEndpoints;
+import dev.hedgerow.api.ArchiveEndpoints.ExportRequest;
 import dev.hedgerow.api.Problem;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
@@ -25,7 +27,7 @@ public final class ExportArchive {
 
     /** Returns the commit. The manifest comes last, so a directory without one is incomplete. */
     public static String download(
-            Transport transport, String path, Path folder, LongConsumer progress) {
+            Transport transport, ExportRequest request, Path folder, LongConsumer progress) {
         String[] existing = folder.toFile().list();
         if (Files.exists(folder) && (existing == null || existing.length > 0)) {
             throw ClientException.local(
@@ -33,7 +35,10 @@ public final class ExportArchive {
                     "%s is not an empty directory: export to a new one".formatted(folder));
         }
         HttpResponse<InputStream> response =
-                transport.stream(transport.request(path).GET().header("Accept", "application/zip"));
+                transport.stream(
+                        transport
+                                .request(ArchiveEndpoints.EXPORT, request)
+                                .header("Accept", "application/zip"));
         try (var archive = new ZipInputStream(response.body())) {
             long bytes = 0;
             for (ZipEntry entry = archive.getNextEntry();

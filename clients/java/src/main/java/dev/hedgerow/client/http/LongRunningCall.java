@@ -1,5 +1,6 @@
 package dev.hedgerow.client.http;
 
+import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Problem;
 import dev.hedgerow.api.WriteResult;
@@ -18,7 +19,17 @@ import java.util.function.Consumer;
 public final class LongRunningCall {
     private LongRunningCall() {}
 
-    /** Sends the request and waits. */
+    /** Sends the request with a new idempotency key, and waits. */
+    public static <Q> WriteResult await(
+            Transport transport,
+            Endpoint<Q, WriteResult> endpoint,
+            Q request,
+            Consumer<Operation.Progress> progress) {
+        return await(
+                transport, transport.withKey(transport.request(endpoint, request), null), progress);
+    }
+
+    /** The same for a request that is complete. */
     public static WriteResult await(
             Transport transport,
             HttpRequest.Builder request,

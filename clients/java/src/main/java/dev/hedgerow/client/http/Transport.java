@@ -1,6 +1,10 @@
 package dev.hedgerow.client.http;
 
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Paged;
 import dev.hedgerow.api.Problem;
+import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Environment;
@@ -17,8 +21,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -85,35 +92,54 @@ public final class Transport {
         return address;
     }
 
-    public <T> T get(String path, Class<T> type) {
-        return call(request(path).GET().header("Accept", "application/json"), json(type));
+    /** Sends a request, which has a new idempotency key unless it is a GET. */
+    public <Q, R> R call(Endpoint<Q, R> endpoint, Q request) {
+        return call(endpoint, request, null);
     }
 
-    /** Sends a write with an idempotency key, which is generated when null. */
-    public <T> T post(String path, @Nullable Object body, @Nullable String key, Class<T> type) {
-        return call(withKey(posting(request(path), body), key), json(type));
+    /**
+     * @param key the idempotency key; generated when null
+     */
+    public <Q, R> R call(Endpoint<Q, R> endpoint, Q request, @Nullable String key) {
+        HttpRequest.Builder builder = request(endpoint, request);
+        return call(
+                endpoint.method().equals("GET")
+                        ? builder.header("Accept", Endpoint.JSON)
+                        : withKey(builder, key),
+                json(endpoint.response()));
     }
 
-    /** Sends a write that replaces an object, with a generated idempotency key. */
-    public <T> T put(String path, Object body, Class<T> type) {
-        return put(
-                path,
-                BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(body)),
-                "application/json",
-                type);
+    /** Reads all pages of a list. */
+    public <Q, R extends Paged> List<R> pages(
+            Endpoint<Q, R> endpoint, Function<PageRequest, Q> request) {
+        var pages = new ArrayList<R>();
+        Optional<String> after = Optional.empty();
+        do {
+            pages.add(call(endpoint, request.apply(new PageRequest(PageRequest.LIMIT_MAX, after))));
+            after = pages.getLast().next();
+        } while (after.isPresent());
+        return pages;
     }
 
-    /** The same for a body of any media type, which must be readable again for a repetition. */
-    public <T> T put(String path, HttpRequest.BodyPublisher body, String mediaType, Class<T> type) {
-        HttpRequest.Builder request = request(path).PUT(body).header("Content-Type", mediaType);
-        return call(withKey(request, null), json(type));
+    /** A request without an idempotency key, for a caller that adds an upload or reads a stream. */
+    public <Q> HttpRequest.Builder request(Endpoint<Q, ?> endpoint, Q request) {
+        RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
+        HttpRequest.Builder builder = request(encoded.target());
+        encoded.headers().forEach(builder::header);
+        encoded.body().ifPresent(_ -> builder.header("Content-Type", Endpoint.JSON));
+        return builder.method(
+                endpoint.method(),
+                encoded.body().map(Transport::publisher).orElseGet(BodyPublishers::noBody));
     }
 
-    public <T> T delete(String path, @Nullable String key, Class<T> type) {
-        return call(withKey(request(path).DELETE(), key), json(type));
+    /** The JSON of a value as a body. */
+    public static HttpRequest.BodyPublisher publisher(Object value) {
+        return BodyPublishers.ofByteArray(Json.MAPPER.writeValueAsBytes(value));
     }
 
-    /** Sends a write that has headers of its own, with a new idempotency key. */
+    /**
+     * Sends an upload with a new idempotency key. Its body must be readable again for a repetition.
+     */
     public <T> T write(HttpRequest.Builder request, Class<T> type) {
         return call(withKey(request, null), json(type));
     }
@@ -129,15 +155,6 @@ public final class Transport {
     public HttpRequest.Builder withKey(HttpRequest.Builder request, @Nullable String key) {
         String chosen = key == null ? new Ids(environment).body() : key;
         return request.header(KEY, chosen).header("Accept", "application/json");
-    }
-
-    public static HttpRequest.Builder posting(HttpRequest.Builder request, @Nullable Object body) {
-        if (body == null) {
-            return request.POST(BodyPublishers.noBody());
-        }
-        byte[] bytes = Json.MAPPER.writeValueAsBytes(body);
-        return request.POST(BodyPublishers.ofByteArray(bytes))
-                .header("Content-Type", "application/json");
     }
 
     /** The body of a successful response. The caller closes it. */

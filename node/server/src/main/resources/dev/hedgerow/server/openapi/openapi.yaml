@@ -1290,7 +1290,7 @@ paths:
       description: "Removes a cell permanently. It fails with `wrong_state` while the cell has graphs."
       parameters:
         - {name: cell, in: path, required: true, schema: {type: string}}
-        - {name: lost, in: query, description: "Gives up the graphs of a silent cell", schema: {type: boolean, default: false}}
+        - {name: lost, in: query, description: "It is silent and will not return: give up its graphs, and free their names", schema: {type: boolean, default: false}}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
@@ -1408,10 +1408,10 @@ paths:
       description: "Says which cell would get a new graph of this name, and why the others would not."
       parameters:
         - {name: name, in: path, required: true, schema: {type: string}}
-        - {name: tier, in: query, schema: {type: string}}
-        - {name: zone, in: query, schema: {type: string}}
-        - {name: cell, in: query, schema: {type: string}}
-        - {name: parent, in: query, schema: {type: string}}
+        - {name: tier, in: query, description: "In a cell of this tier; default: standard", schema: {type: string}}
+        - {name: zone, in: query, description: "In a cell with a node in this zone", schema: {type: string}}
+        - {name: cell, in: query, description: "In this cell", schema: {type: string}}
+        - {name: parent, in: query, description: "As a subgraph, always in the cell of this graph", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/PlacementExplanation"}}}}
         default: {$ref: "#/components/responses/problem"}

@@ -2,6 +2,8 @@ package dev.hedgerow.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
@@ -28,7 +30,11 @@ final class FencedCellTest {
                 var restored = node("restored")) {
             HedgerowClient client = control.startReady(Duration.ofMinutes(1));
             String token =
-                    client.fleet().createCell("east", Optional.empty()).token().orElseThrow();
+                    client.call(
+                                    FleetEndpoints.CREATE_CELL,
+                                    new Cell.CreateCell("east", Optional.empty()))
+                            .token()
+                            .orElseThrow();
             former.addFlags(List.of("--cell-token", token));
             former.start();
             Files.writeString(former.data().resolve("token"), control.token().orElseThrow());

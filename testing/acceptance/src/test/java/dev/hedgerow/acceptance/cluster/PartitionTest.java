@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.NodeEndpoints;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
@@ -189,7 +192,9 @@ final class PartitionTest {
         assertThat(answers).extracting(Task::await).containsOnly(Failure.NOT_READY.code());
         assertThat(Duration.ofNanos(ENVIRONMENT.clock().nanos() - begin)).isLessThan(REFUSAL_MAX);
         for (int node = 0; node < PackagedCluster.size(); node++) {
-            assertThatThrownBy(only(node).node()::ready).hasMessageContaining("not ready: cluster");
+            var client = only(node);
+            assertThatThrownBy(() -> client.call(NodeEndpoints.READINESS))
+                    .hasMessageContaining("not ready: cluster");
         }
         network.heal();
         for (int node = 0; node < PackagedCluster.size(); node++) {
@@ -197,7 +202,7 @@ final class PartitionTest {
         }
         write(any(2).graph("majorities"), 3);
         for (PackagedNode node : cluster.nodes()) {
-            assertThat(node.client(PATIENCE).node().ready().checks())
+            assertThat(node.client(PATIENCE).call(NodeEndpoints.READINESS).checks())
                     .extracting(NodeStatus.Check::name)
                     .contains("cluster");
         }
@@ -206,7 +211,11 @@ final class PartitionTest {
     @Test
     void K14_leaderWithoutDiskSpaceLetsAnotherOneLeadAndContinuesWhenThereIsRoom() {
         create(0, "disks");
-        var _ = any(SMALL).cluster().transfer(cluster.id(SMALL));
+        var _ =
+                any(SMALL)
+                        .call(
+                                ClusterEndpoints.CHANGE_LEADER,
+                                new Cluster.ChangeLeader(cluster.id(SMALL), Optional.empty()));
         smallDisk.fill();
         write(any(1).graph("disks"), 2);
         assertThat(cluster.leader(1)).isNotEqualTo(SMALL);

@@ -2,8 +2,12 @@ package dev.hedgerow.acceptance.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.ClusterEndpoints.OfMember;
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
+import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
@@ -81,7 +85,11 @@ class RecoveryTest {
             HedgerowClient client = cluster.client(2, PATIENCE);
             assertThat(command().run(survivor, "cluster", "retention", "30").out())
                     .contains("30 days");
-            assertThat(cluster.client(0, PATIENCE).cluster().show().retentionDays()).isEqualTo(30);
+            assertThat(
+                            cluster.client(0, PATIENCE)
+                                    .call(ClusterEndpoints.SHOW_CLUSTER)
+                                    .retentionDays())
+                    .isEqualTo(30);
             var _ = client.graphs().create("towns", "node Town { code: String @key }");
             write(client, "A");
 
@@ -91,8 +99,11 @@ class RecoveryTest {
             PackagedCommand.Result doctor = command().run(survivor, "doctor");
             assertThat(doctor.out()).contains("it does not answer");
             assertThat(doctor.code()).isOne();
-            var _ = client.cluster().remove(founder);
-            var _ = client.node().backup(backup.toString());
+            var _ = client.call(ClusterEndpoints.REMOVE_MEMBER, new OfMember(founder));
+            var _ =
+                    client.call(
+                            StorageEndpoints.BACKUP,
+                            new NodeStatus.Backup.CreateBackup(backup.toString()));
             write(client, "C");
             cluster.nodes().get(1).kill();
 
@@ -125,8 +136,8 @@ class RecoveryTest {
             HedgerowClient client = first.client(PATIENCE);
             assertThat(towns(client)).containsExactly("A", "B", "C");
             write(client, "D");
-            assertThat(client.cluster().show().members()).hasSize(1);
-            assertThat(client.cluster().show().retentionDays()).isEqualTo(30);
+            assertThat(client.call(ClusterEndpoints.SHOW_CLUSTER).members()).hasSize(1);
+            assertThat(client.call(ClusterEndpoints.SHOW_CLUSTER).retentionDays()).isEqualTo(30);
         }
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Volume;
@@ -72,10 +74,17 @@ final class ReplacementTest {
                         "old",
                         "--on-volume",
                         "--cell-token",
-                        client.fleet().createCell("east", Optional.empty()).token().orElseThrow());
+                        client.call(
+                                        FleetEndpoints.CREATE_CELL,
+                                        new Cell.CreateCell("east", Optional.empty()))
+                                .token()
+                                .orElseThrow());
         oldId = begin(old, "new");
         run("webhook", "set", "pager", "http://" + hook, "--events", "instance.replaced");
-        succeed(client.machines().createVolume(oldId, 1));
+        succeed(
+                client.call(
+                        FleetEndpoints.START_PROVIDER_TASK,
+                        Volume.ProviderTask.sized("create-volume", oldId, 1)));
         run("graph", "create", "shop", "--cell", "east");
         client.graph("shop").query(Query.of("CREATE (:Row)"));
     }
@@ -108,7 +117,7 @@ final class ReplacementTest {
         var _ = node.begin();
         Programs.await(() -> !node.isRunning() || node.logTail().contains("waits for a volume"));
         assertThat(node.isRunning()).as("%s", node.logTail()).isTrue();
-        return client.machines().show().instances().stream()
+        return client.call(FleetEndpoints.SHOW_PROVIDER).instances().stream()
                 .filter(each -> each.state().equals(state) && node.logTail().contains(each.id()))
                 .findFirst()
                 .orElseThrow()
@@ -132,11 +141,13 @@ final class ReplacementTest {
     }
 
     private Operation replace(String instance) {
-        return client.machines().replace(instance, Optional.empty());
+        return client.call(
+                FleetEndpoints.START_PROVIDER_TASK,
+                Volume.ProviderTask.replace(instance, Optional.empty()));
     }
 
     private Volume.Disk volume() {
-        return client.machines().show().volumes().getFirst();
+        return client.call(FleetEndpoints.SHOW_PROVIDER).volumes().getFirst();
     }
 
     private void assertServed() {
@@ -167,7 +178,10 @@ final class ReplacementTest {
                 .contains("updatedGraphs=[shop]", "failed=0");
         assertServed();
         assertThat(alerts.take()).contains("instance.replaced", oldId, spareId);
-        assertThat(client.fleet().instances())
+        assertThat(
+                        client.pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                                .flatMap(page -> page.instances().stream())
+                                .toList())
                 .extracting(each -> each.id() + " " + each.state())
                 .contains(oldId + " retired", spareId + " ready");
         assertThat(begin(old, "spare")).isNotEqualTo(oldId);
@@ -212,11 +226,20 @@ final class ReplacementTest {
     @LongTier
     void volumeGrowsAndGraphsThatItsSnapshotLacksAreReported() throws Exception {
         String id = volume().id();
-        assertThat(client.fleet().cells().getLast().freeBytes()).isLessThanOrEqualTo(1L << 30);
+        assertThat(client.call(FleetEndpoints.LIST_CELLS).cells().getLast().freeBytes())
+                .isLessThanOrEqualTo(1L << 30);
         run("fleet", "volume", "grow", id, "--size", "3");
-        Programs.await(() -> client.fleet().cells().getLast().freeBytes() > 1L << 30);
-        assertThatThrownBy(() -> client.machines().grow(id, 2)).hasMessageContaining("can be 3 to");
-        assertThatThrownBy(() -> client.machines().snapshot(id, "../x"))
+        Programs.await(() ->
+                client.call(FleetEndpoints.LIST_CELLS).cells().getLast().freeBytes() > 1L << 30);
+        assertThatThrownBy(() ->
+                        client.call(
+                                FleetEndpoints.START_PROVIDER_TASK,
+                                Volume.ProviderTask.sized("grow-volume", id, 2)))
+                .hasMessageContaining("can be 3 to");
+        assertThatThrownBy(() ->
+                        client.call(
+                                FleetEndpoints.START_PROVIDER_TASK,
+                                Volume.ProviderTask.named("snapshot-volume", id, "../x")))
                 .hasMessageContaining("not the name");
         run("graph", "create", "purged", "--cell", "east");
         run("fleet", "volume", "snapshot", id, "monday");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
@@ -152,7 +154,7 @@ class ReplicationTest {
                 command.run(node(2), "cluster", "transfer", cluster.id(1), "--group", "1");
         assertThat(transferred.code()).as(transferred.err()).isZero();
         String address =
-                client(2).cluster().show().members().stream()
+                client(2).call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                         .filter(member -> member.node().equals(cluster.id(1)))
                         .findAny()
                         .orElseThrow()
@@ -171,7 +173,10 @@ class ReplicationTest {
     }
 
     private void assertOneIsRetired(int node) {
-        assertThat(client(node).fleet().instances())
+        assertThat(
+                        client(node).pages(FleetEndpoints.LIST_INSTANCES, page -> page).stream()
+                                .flatMap(page -> page.instances().stream())
+                                .toList())
                 .filteredOn(each -> each.state().equals("retired"))
                 .isNotEmpty()
                 .allMatch(each -> each.volumes().isEmpty());

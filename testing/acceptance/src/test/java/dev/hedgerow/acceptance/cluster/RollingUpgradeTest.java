@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.harness.LongTier;
@@ -48,7 +49,7 @@ final class RollingUpgradeTest {
             assertThat(commands.run(nodes.getFirst(), "graph", "create", "g").code()).isZero();
             HedgerowClient client = cluster.client(0, RETRIES);
             Programs.await(() ->
-                    client.cluster().show().members().stream()
+                    client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                             .noneMatch(each -> each.role().equals("learner")));
             var isDone = new AtomicBoolean();
             Task<Integer> writer =
@@ -64,17 +65,17 @@ final class RollingUpgradeTest {
                             });
             try {
                 restart(nodes.get(0), next);
-                assertThatThrownBy(client.cluster()::upgrade)
+                assertThatThrownBy(() -> client.call(ClusterEndpoints.UPGRADE_CLUSTER))
                         .hasMessageContaining("do not support format 2");
                 restart(nodes.get(0), List.of());
                 String address = "127.0.0.1:" + Programs.freePort();
                 nodes.get(0).addFlags(List.of("--cluster-address", address));
                 nodes.forEach(node -> restart(node, next));
-                assertThat(client.cluster().show().format()).isEqualTo(1);
+                assertThat(client.call(ClusterEndpoints.SHOW_CLUSTER).format()).isEqualTo(1);
                 assertThat(commands.run(nodes.get(1), "cluster", "upgrade").out())
                         .contains("format 2");
                 List<String> addresses =
-                        client.cluster().show().members().stream()
+                        client.call(ClusterEndpoints.SHOW_CLUSTER).members().stream()
                                 .map(Cluster.Member::address)
                                 .toList();
                 assertThat(addresses)
@@ -90,7 +91,7 @@ final class RollingUpgradeTest {
                                         .contains("of generation"));
                 assertThatThrownBy(() -> restart(nodes.get(2), List.of()))
                         .hasMessageContaining("has format 2, and this release supports 1 to 1");
-                assertThatThrownBy(client.cluster()::upgrade)
+                assertThatThrownBy(() -> client.call(ClusterEndpoints.UPGRADE_CLUSTER))
                         .hasMessageContaining("needs all members");
                 restart(nodes.get(2), next);
             } finally {

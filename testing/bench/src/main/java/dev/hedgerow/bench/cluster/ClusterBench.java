@@ -2,6 +2,8 @@ package dev.hedgerow.bench.cluster;
 
 import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
+import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
 import dev.hedgerow.bench.HttpLoad;
@@ -86,8 +88,11 @@ public final class ClusterBench implements Benchmark {
 
     private void withTwoGroups(PackagedCluster cluster, PutLoad load, Report report)
             throws IOException, InterruptedException {
-        var members = cluster.client(0, PATIENCE).cluster();
-        var _ = members.move(Cluster.Move.ofTable(PutLoad.TABLE, Optional.empty(), 1));
+        var client = cluster.client(0, PATIENCE);
+        var _ =
+                client.call(
+                        ClusterEndpoints.MOVE_RANGE,
+                        Cluster.Move.ofTable(PutLoad.TABLE, Optional.empty(), 1));
 
         report.line("with the table in group 1:");
         puts(load, cluster.nodes(), report);
@@ -101,7 +106,7 @@ public final class ClusterBench implements Benchmark {
     }
 
     private static long entries(PackagedCluster cluster) {
-        return cluster.client(0, PATIENCE).cluster().ranges().groups().stream()
+        return cluster.client(0, PATIENCE).call(ClusterEndpoints.LIST_RANGES).groups().stream()
                 .mapToLong(Cluster.Group::committed)
                 .sum();
     }
@@ -146,7 +151,7 @@ public final class ClusterBench implements Benchmark {
         var requested =
                 new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
-        var key = nodes.getFirst().client(PATIENCE).keys().create(requested);
+        var key = nodes.getFirst().client(PATIENCE).call(TableEndpoints.CREATE_KEY, requested);
         List<URI> urls =
                 nodes.stream().map(node -> URI.create(node.dynamodb().orElseThrow())).toList();
         return new PutLoad(urls, key);

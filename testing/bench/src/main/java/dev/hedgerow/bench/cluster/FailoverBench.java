@@ -1,5 +1,7 @@
 package dev.hedgerow.bench.cluster;
 
+import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
@@ -132,7 +134,11 @@ public final class FailoverBench implements Benchmark {
     }
 
     private static long term(PackagedCluster cluster) {
-        return cluster.client(0, PATIENCE).cluster().ranges().groups().getFirst().term();
+        return cluster.client(0, PATIENCE)
+                .call(ClusterEndpoints.LIST_RANGES)
+                .groups()
+                .getFirst()
+                .term();
     }
 
     /** The leader must keep its term. */
@@ -167,7 +173,11 @@ public final class FailoverBench implements Benchmark {
 
     private void transfer(PackagedCluster cluster, int leader) {
         int next = (leader + 1) % cluster.nodes().size();
-        var _ = cluster.client(next, PATIENCE).cluster().transfer(cluster.id(next));
+        var _ =
+                cluster.client(next, PATIENCE)
+                        .call(
+                                ClusterEndpoints.CHANGE_LEADER,
+                                new Cluster.ChangeLeader(cluster.id(next), Optional.empty()));
         clock.sleep(CALM);
     }
 }

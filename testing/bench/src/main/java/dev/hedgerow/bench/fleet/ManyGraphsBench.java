@@ -1,6 +1,7 @@
 package dev.hedgerow.bench.fleet;
 
 import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.LatencySamples;
@@ -56,14 +57,20 @@ public final class ManyGraphsBench implements Benchmark {
                         _ -> tenant.graphs().list(Optional.of(100), Optional.empty())));
         long begin = System.nanoTime();
         Operation compared =
-                operator.operations().watch(operator.fleet().reconcile(false).id(), _ -> {});
+                operator.operations()
+                        .watch(
+                                operator.call(
+                                                FleetEndpoints.RECONCILE_FLEET,
+                                                new Cell.Reconcile(Optional.of(false)))
+                                        .id(),
+                                _ -> {});
         report.line("reconcile %s in %.1f s", compared.state(), (System.nanoTime() - begin) / 1e9);
         long used = fleet.cpuNanos();
         Environment.system().clock().sleep(IDLE);
         report.line(
                 "idle: %.3f cores for all nodes",
                 (fleet.cpuNanos() - used) / (double) IDLE.toNanos());
-        List<Cell> cells = operator.fleet().cells();
+        List<Cell> cells = operator.call(FleetEndpoints.LIST_CELLS).cells();
         for (int i = 0; i < cells.size(); i++) {
             Cell cell = cells.get(i);
             report.line(

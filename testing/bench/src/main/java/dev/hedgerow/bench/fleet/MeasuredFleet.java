@@ -1,5 +1,9 @@
 package dev.hedgerow.bench.fleet;
 
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.FleetEndpoints;
+import dev.hedgerow.api.Token;
 import dev.hedgerow.bench.MeasuredNode;
 import dev.hedgerow.client.Address;
 import java.nio.file.Path;
@@ -32,8 +36,9 @@ final class MeasuredFleet implements AutoCloseable {
             String token =
                     control()
                             .client()
-                            .fleet()
-                            .createCell(cell, Optional.empty())
+                            .call(
+                                    FleetEndpoints.CREATE_CELL,
+                                    new Cell.CreateCell(cell, Optional.empty()))
                             .token()
                             .orElseThrow();
             nodes.add(MeasuredNode.start(folder.resolve(cell), "--cell-token", token));
@@ -60,7 +65,10 @@ final class MeasuredFleet implements AutoCloseable {
         return new Side(
                 new Address(
                         control().address().url(),
-                        control().client().tokens().createTenant(name).token()),
+                        control()
+                                .client()
+                                .call(AccessEndpoints.CREATE_TENANT, new Token.CreateTenant(name))
+                                .token()),
                 this::cpuNanos);
     }
 

@@ -1,6 +1,7 @@
 package dev.hedgerow.bench.tables;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.bench.Benchmark;
 import dev.hedgerow.bench.DistributionFolder;
 import dev.hedgerow.bench.MeasuredNode;
@@ -87,7 +88,7 @@ public final class TablesBench implements Benchmark {
         var requested =
                 new AccessKey.CreateKey(
                         "bench", Optional.empty(), Optional.of(List.of("admin")), Optional.empty());
-        AccessKey key = node.client().keys().create(requested);
+        AccessKey key = node.client().call(TableEndpoints.CREATE_KEY, requested);
         return new TableTarget(
                 "hedgerow",
                 node.dynamodb(),

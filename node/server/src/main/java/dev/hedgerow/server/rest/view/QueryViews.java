@@ -10,7 +10,6 @@ import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryCheck;
 import dev.hedgerow.query.QueryStream;
-import dev.hedgerow.query.Release;
 import dev.hedgerow.server.route.ResponseFormats;
 import dev.hedgerow.service.CypherUseCases;
 import dev.hedgerow.service.RowSearch;

@@ -1,0 +1,122 @@
+package dev.hedgerow.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.hedgerow.harness.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** A route is declared once, in {@code api}, and people can reach it with a command. */
+final class EndpointsTest {
+
+    private static final int PATH_LITERALS_MAX = 20;
+
+    /** Endpoints without a command, by the reason. */
+    private static final Map<String, List<String>> WITHOUT_COMMAND =
+            Map.of(
+                    "for the views of the console",
+                            List.of(
+                                    "BEGIN_SESSION",
+                                    "END_SESSION",
+                                    "WATCH_ALL",
+                                    "CHECK_QUERY",
+                                    "COMPARE",
+                                    "SLOW_QUERIES"),
+                    "the command imports on the machine that has the files",
+                            List.of(
+                                    "SEND_IMPORT_FILE",
+                                    "PROPOSE_IMPORT",
+                                    "LOAD_IMPORT",
+                                    "END_IMPORT"),
+                    "for other programs: nodes, probes, Prometheus, generators, consumers of changes",
+                            List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
+
+    @Test
+    void fewPathsAreSpelledOutsideOfApi() throws IOException {
+        var found = new ArrayList<String>();
+        Path root = Repository.root();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file :
+                    files.filter(each -> isShippedOutsideOfApi(root.relativize(each))).toList()) {
+                Files.readAllLines(file).stream()
+                        .filter(line -> line.contains("\"/v1/"))
+                        .forEach(line -> found.add(file.getFileName() + ": " + line.strip()));
+            }
+        }
+        assertThat(found).hasSizeLessThanOrEqualTo(PATH_LITERALS_MAX);
+    }
+
+    private static boolean isShippedOutsideOfApi(Path file) {
+        String name = file.toString();
+        return name.endsWith(".java")
+                && name.contains("/src/main/")
+                && !name.startsWith("testing/")
+                && !name.contains("/dev/hedgerow/api/");
+    }
+
+    @Test
+    void everyEndpointHasACommandOrAReason() {
+        JavaClasses classes =
+                new ClassFileImporter()
+                        .withImportOption(new ImportOption.DoNotIncludeTests())
+                        .importPackages(
+                                "dev.hedgerow.api", "dev.hedgerow.client", "dev.hedgerow.cli");
+        var missing = new TreeSet<String>();
+        classes.stream()
+                .filter(type ->
+                        type.isInterface() && !type.getSimpleName().equals("ConsoleEndpoints"))
+                .flatMap(type -> type.getFields().stream())
+                .filter(field -> field.getRawType().getName().equals("dev.hedgerow.api.Endpoint"))
+                .map(JavaField::getName)
+                .forEach(missing::add);
+
+        missing.removeAll(constantsOfCommands(classes));
+
+        assertThat(missing)
+                .containsExactlyInAnyOrderElementsOf(
+                        WITHOUT_COMMAND.values().stream().flatMap(List::stream).toList());
+    }
+
+    /** The constants of api that commands read, also through methods of the Java client. */
+    private static Set<String> constantsOfCommands(JavaClasses classes) {
+        var pending = new ArrayDeque<JavaCodeUnit>();
+        classes.stream()
+                .filter(type ->
+                        type.getPackageName().matches("dev\\.hedgerow\\.cli(?!\\.demo)(\\..*)?"))
+                .forEach(type -> pending.addAll(type.getCodeUnits()));
+        var seen = new HashSet<>(pending);
+        var constants = new TreeSet<String>();
+        while (!pending.isEmpty()) {
+            JavaCodeUnit code = pending.remove();
+            code.getFieldAccesses().stream()
+                    .filter(access -> access.getTargetOwner().getSimpleName().endsWith("Endpoints"))
+                    .forEach(access -> constants.add(access.getName()));
+            Stream.concat(
+                            code.getCallsFromSelf().stream(),
+                            code.getCodeUnitReferencesFromSelf().stream())
+                    .filter(call ->
+                            call.getTargetOwner()
+                                    .getPackageName()
+                                    .startsWith("dev.hedgerow.client"))
+                    .flatMap(call -> call.getTarget().resolveMember().stream())
+                    .filter(seen::add)
+                    .forEach(pending::add);
+        }
+        return constants;
+    }
+}
