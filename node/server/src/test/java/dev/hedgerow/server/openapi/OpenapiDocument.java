@@ -32,35 +32,6 @@ final class OpenapiDocument {
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
 
-    private static final String FRAME =
-            """
-            openapi: 3.1.0
-            # Generated from node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
-            info:
-              title: Hedgerow
-              version: "1"
-              summary: Typed, versioned property graphs with Cypher.
-              description: %s
-              license: {name: Apache-2.0, identifier: Apache-2.0}
-            servers:
-              - url: http://127.0.0.1:7420
-            security:
-              - token: []
-            tags:
-            %s
-            paths:
-            %s
-            components:
-              securitySchemes:
-                token: {type: http, scheme: bearer, description: The administrator's token is in the file `token` of the data directory.}
-              parameters:
-                idempotencyKey: {name: Idempotency-Key, in: header, description: "Chosen by the client, different for each write", schema: {type: string, minLength: 1, maxLength: 128}}
-              responses:
-                problem: {description: The error, content: {application/problem+json: {schema: %s}}}
-              schemas:
-            %s\
-            """;
-
     private static final String PROGRESS =
             "With `Accept: text/event-stream` the response is a stream of `progress` events. The last event has the result (`written`) or is a `problem`.";
 
@@ -112,12 +83,43 @@ final class OpenapiDocument {
         schemas.named()
                 .forEach((name, schema) ->
                         named.append("    %s:\n%s".formatted(name, block(schema))));
-        return FRAME.formatted(
-                scalar(RecordComments.of(Endpoints.class).summary()),
-                tags,
-                String.join("", paths.values()),
-                problem,
-                named);
+        return frame().formatted(
+                        scalar(RecordComments.of(Endpoints.class).summary()),
+                        tags,
+                        String.join("", paths.values()),
+                        problem,
+                        named);
+    }
+
+    /** The parts that no endpoint gives, with gaps for the others. */
+    private static String frame() {
+        return """
+        openapi: 3.1.0
+        # Generated from node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
+        info:
+          title: Hedgerow
+          version: "1"
+          summary: Typed, versioned property graphs with Cypher.
+          description: %s
+          license: {name: Apache-2.0, identifier: Apache-2.0}
+        servers:
+          - url: http://127.0.0.1:7420
+        security:
+          - token: []
+        tags:
+        %s
+        paths:
+        %s
+        components:
+          securitySchemes:
+            token: {type: http, scheme: bearer, description: The administrator's token is in the file `token` of the data directory.}
+          parameters:
+            idempotencyKey: {name: Idempotency-Key, in: header, description: "Chosen by the client, different for each write", schema: {type: string, minLength: 1, maxLength: 128}}
+          responses:
+            problem: {description: The error, content: {application/problem+json: {schema: %s}}}
+          schemas:
+        %s\
+        """;
     }
 
     private static String camelCase(String constant) {
