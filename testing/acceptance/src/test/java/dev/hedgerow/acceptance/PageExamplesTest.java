@@ -59,7 +59,7 @@ final class PageExamplesTest {
                         .replace("/var/lib/", folder + "/");
         return PageExamples.of(text).stream()
                 .filter(example -> !example.command().matches("hedgerow up( .*)?"))
-                .filter(example -> !example.command().startsWith("hedgerow table "))
+                .filter(example -> !example.command().matches("hedgerow table (?!key ).*"))
                 .toList();
     }
 

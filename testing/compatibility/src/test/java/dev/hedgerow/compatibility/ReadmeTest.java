@@ -101,7 +101,8 @@ final class ReadmeTest {
                     .containsEntry("price", AttributeValue.fromN("12"));
             List<Example> table =
                     examples.stream()
-                            .filter(example -> example.command().startsWith("hedgerow table"))
+                            .filter(example ->
+                                    example.command().matches("hedgerow table (?!key ).*"))
                             .toList();
             assertThat(table).hasSize(3);
             assertThat(PageExamples.run(packaged, folder, table)).isEmpty();
