@@ -38,7 +38,7 @@ def test_page_about_python(db: hedgerow.Client) -> None:
         {"Route": routes.set_axis(["from", "to", "flights"], axis=1)},
     )
 
-    assert _run(ROOT / "docs/python.md") == 3
+    assert _run(ROOT / "docs/how-to/clients/python.md") == 3
 
 
 def test_notebook(monkeypatch: pytest.MonkeyPatch) -> None:

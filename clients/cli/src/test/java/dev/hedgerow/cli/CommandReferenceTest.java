@@ -45,7 +45,7 @@ final class CommandReferenceTest {
                         # Commands
 
                         Every command of `hedgerow`, as `hedgerow help COMMAND` prints it. [Configuration](configuration.md) has the
-                        settings of `hedgerow up`, and [Operating a node](operating-a-node.md#exit-codes) the exit codes.
+                        settings of `hedgerow up`, and [Operating a node](../how-to/operations/operating-a-node.md#exit-codes) the exit codes.
 
                         ## Global options
 
@@ -60,7 +60,7 @@ final class CommandReferenceTest {
         }
         page.append(
                 "\n<!-- Generated from the code. './hedgerow test cli CommandReferenceTest -Dgenerate' updates it. -->\n");
-        GeneratedFile.assertCurrent("docs/commands.md", page.toString());
+        GeneratedFile.assertCurrent("docs/reference/commands.md", page.toString());
     }
 
     /** The help of a command and of all below it. */

@@ -39,7 +39,7 @@ final class ReferencePagesTest {
         page.append("\n## Other names\n\n| name | function |\n|---|---|\n");
         new TreeMap<>(FunctionLibrary.ALIASES)
                 .forEach((alias, name) -> page.append(row(alias, "`" + name + "`")));
-        GeneratedFile.assertCurrent("docs/functions.md", page + "\n" + GENERATED);
+        GeneratedFile.assertCurrent("docs/reference/functions.md", page + "\n" + GENERATED);
     }
 
     @Test
@@ -59,7 +59,7 @@ final class ReferencePagesTest {
         for (Procedure procedure : Procedures.BUILT_IN) {
             page.append(row(procedure.signature(), procedure.description()));
         }
-        GeneratedFile.assertCurrent("docs/procedures.md", page + "\n" + GENERATED);
+        GeneratedFile.assertCurrent("docs/reference/procedures.md", page + "\n" + GENERATED);
     }
 
     @Test

@@ -70,7 +70,7 @@ final class PageExamplesTest {
             Files.copy(FLIGHTS.resolve(file), folder.resolve(file));
         }
         var examples = new ArrayList<Example>();
-        for (String page : List.of("README.md", "docs/tutorial.md", "docs/rest-api.md")) {
+        for (String page : List.of("README.md", "docs/tutorial/tutorial.md", "docs/reference/rest-api.md")) {
             examples.addAll(examples(page));
         }
 
@@ -93,7 +93,7 @@ final class PageExamplesTest {
                                 home.resolve("east"),
                                 AcceptanceFixture.ENVIRONMENT)) {
             control.start();
-            List<Example> examples = examples("docs/fleet.md");
+            List<Example> examples = examples("docs/how-to/operations/fleet.md");
             assertThat(
                             PageExamples.run(
                                     control,
@@ -134,7 +134,7 @@ final class PageExamplesTest {
 
     @Test
     void pageAboutAutomationWorksAsWritten() throws IOException {
-        var examples = new ArrayList<>(examples("docs/automation.md"));
+        var examples = new ArrayList<>(examples("docs/how-to/operations/automation.md"));
         examples.add(new Example(0, "hedgerow graph delete site --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(15);
@@ -146,7 +146,7 @@ final class PageExamplesTest {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(FLIGHTS.resolve(file), files.resolve(file));
         }
-        var examples = new ArrayList<>(examples("docs/analytics.md"));
+        var examples = new ArrayList<>(examples("docs/how-to/data/analytics.md"));
         examples.add(new Example(0, "hedgerow graph delete air --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(5);
@@ -156,21 +156,21 @@ final class PageExamplesTest {
     /** The pages use the schema of the first one, and the files of the second one. */
     @Test
     void pagesForUsersWorkAsWritten() throws IOException {
-        String schemas = Files.readString(ROOT.resolve("docs/schema-language.md"));
+        String schemas = Files.readString(ROOT.resolve("docs/reference/schema-language.md"));
         int start = schemas.indexOf("// A shop.");
         String shop = schemas.substring(start, schemas.indexOf("```", start));
         Files.writeString(folder.resolve("shop.pg"), shop);
         var examples = new ArrayList<Example>();
-        examples.addAll(examples("docs/schema-language.md"));
+        examples.addAll(examples("docs/reference/schema-language.md"));
         examples.add(new Example(0, "hedgerow graph delete shop --yes", ""));
-        examples.addAll(examples("docs/loading-files.md"));
+        examples.addAll(examples("docs/how-to/data/loading-files.md"));
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
-        examples.addAll(examples("docs/cypher.md"));
-        examples.addAll(examples("docs/hybrid-search.md"));
-        examples.addAll(examples("docs/agents.md"));
-        examples.addAll(examples("docs/reviews.md"));
-        examples.addAll(examples("docs/operating-a-node.md"));
-        examples.addAll(examples("docs/dynamodb-api.md"));
+        examples.addAll(examples("docs/reference/cypher.md"));
+        examples.addAll(examples("docs/how-to/search/hybrid-search.md"));
+        examples.addAll(examples("docs/how-to/clients/agents.md"));
+        examples.addAll(examples("docs/how-to/versions/reviews.md"));
+        examples.addAll(examples("docs/how-to/operations/operating-a-node.md"));
+        examples.addAll(examples("docs/reference/dynamodb-api.md"));
 
         assertThat(examples).hasSizeGreaterThan(25);
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();
@@ -182,14 +182,14 @@ final class PageExamplesTest {
      */
     @Test
     void pagesAboutStoredQueriesWorkAsWritten() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/gq.md"));
+        String page = Files.readString(ROOT.resolve("docs/reference/gq.md"));
         for (String file : List.of("team.pg", "team.gq")) {
             int start = page.indexOf("// " + file);
             Files.writeString(
                     folder.resolve(file), page.substring(start, page.indexOf("```", start)));
         }
-        var examples = new ArrayList<>(examples("docs/gq.md"));
-        examples.addAll(examples("docs/stored-queries.md"));
+        var examples = new ArrayList<>(examples("docs/reference/gq.md"));
+        examples.addAll(examples("docs/how-to/clients/stored-queries.md"));
 
         assertThat(examples).hasSizeGreaterThan(10);
         assertThat(PageExamples.run(node, folder, examples)).isEmpty();

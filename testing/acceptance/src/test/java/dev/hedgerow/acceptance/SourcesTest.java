@@ -59,7 +59,7 @@ final class SourcesTest {
                                 List.of("--source-hosts", postgres.host()))) {
             node.start();
             String page =
-                    Files.readString(Repository.file("docs/sources.md"))
+                    Files.readString(Repository.file("docs/how-to/data/sources.md"))
                             .replace("127.0.0.1:5432", postgres.host())
                             .replace("your-password", Postgres.PASSWORD);
             postgres.sql(DATABASE, "CREATE DATABASE shop");

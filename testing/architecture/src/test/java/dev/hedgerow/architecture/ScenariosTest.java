@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each scenario of {@code docs/scenarios.md} has a test with its id, and each id has a scenario.
+ * Each scenario of {@code docs/explanation/scenarios.md} has a test with its id, and each id has a scenario.
  */
 final class ScenariosTest {
     private static final Pattern SCENARIO = Pattern.compile("(?m)^- \\*\\*([A-Z]\\d+)\\*\\*");
@@ -40,7 +40,7 @@ final class ScenariosTest {
     }
 
     private static Set<String> scenarios() throws IOException {
-        return SCENARIO.matcher(Files.readString(Repository.file("docs/scenarios.md")))
+        return SCENARIO.matcher(Files.readString(Repository.file("docs/explanation/scenarios.md")))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));

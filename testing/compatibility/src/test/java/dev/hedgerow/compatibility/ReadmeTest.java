@@ -29,7 +29,7 @@ import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 @Timeout(300)
 @SystemTier
 final class ReadmeTest {
-    private static final Path PAGE = Repository.file("docs/dynamodb-api.md");
+    private static final Path PAGE = Repository.file("docs/reference/dynamodb-api.md");
 
     @TempDir Path folder;
 

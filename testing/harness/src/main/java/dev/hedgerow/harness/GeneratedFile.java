@@ -11,7 +11,7 @@ public final class GeneratedFile {
     /**
      * Fails unless the committed file has this content. With {@code -Dgenerate}, writes it instead.
      *
-     * @param path relative to the root, such as {@code docs/functions.md}
+     * @param path relative to the root, such as {@code docs/reference/functions.md}
      */
     public static void assertCurrent(String path, String content) throws IOException {
         Path file = Repository.file(path);

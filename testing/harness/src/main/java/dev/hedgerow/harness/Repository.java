@@ -25,7 +25,7 @@ public final class Repository {
         throw new IllegalStateException(start + " is not in a checkout of Hedgerow");
     }
 
-    /** Resolves a path that is relative to the root, such as {@code docs/cypher.md}. */
+    /** Resolves a path that is relative to the root, such as {@code docs/reference/cypher.md}. */
     public static Path file(String path) {
         return root().resolve(path);
     }

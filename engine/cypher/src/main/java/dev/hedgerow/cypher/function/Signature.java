@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * The declaration of a function. The analyzer takes name and arity from it, and the reference in
- * {@code docs/functions.md} is generated from it.
+ * {@code docs/reference/functions.md} is generated from it.
  *
  * @param text such as {@code left(input: STRING, length: INTEGER): STRING}; {@code ?} after the
  *     name of a parameter makes it optional, and a last parameter {@code ...} repeats the one

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The examples on the page about the schema language are valid. */
 class SchemaLanguagePageTest {
-    private static final Path PAGE = Repository.file("docs/schema-language.md");
+    private static final Path PAGE = Repository.file("docs/reference/schema-language.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     /** The fenced blocks in the schema language. */

@@ -4,7 +4,7 @@ package dev.hedgerow.server.node;
 public final class ConfigurationPage {
     private ConfigurationPage() {}
 
-    /** The content of {@code docs/configuration.md}. */
+    /** The content of {@code docs/reference/configuration.md}. */
     public static String markdown() {
         var page =
                 new StringBuilder(

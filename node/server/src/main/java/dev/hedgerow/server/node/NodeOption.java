@@ -62,22 +62,22 @@ public enum NodeOption {
             "tls-authority",
             "none",
             "a PEM file",
-            "The authority of `tls-certificate`, which other [cells](fleet.md) then trust for this one. A public authority needs none."),
+            "The authority of `tls-certificate`, which other [cells](../how-to/operations/fleet.md) then trust for this one. A public authority needs none."),
     CELL_TOKEN(
             "cell-token",
             "none",
             "a token",
-            "Makes a new node the first one of a [cell](fleet.md). `hedgerow fleet cell create` prints the token. Later starts do not need it."),
+            "Makes a new node the first one of a [cell](../how-to/operations/fleet.md). `hedgerow fleet cell create` prints the token. Later starts do not need it."),
     RESTORE_AS(
             "restore-as",
             "none",
             "cell or copy",
-            "For the first start from the [backup of a cell](archives.md#backups-of-a-cell): whether the node takes the place of that cell, or runs alone outside the fleet. Later starts do not need it."),
+            "For the first start from the [backup of a cell](../how-to/operations/archives.md#backups-of-a-cell): whether the node takes the place of that cell, or runs alone outside the fleet. Later starts do not need it."),
     PROVIDER(
             "provider",
             "none",
             "local:/DIRECTORY or aws:NAME",
-            "Where the fleet gets [volumes](volumes.md). The control cell and all nodes with `on-volume` have the same one."),
+            "Where the fleet gets [volumes](../how-to/operations/volumes.md). The control cell and all nodes with `on-volume` have the same one."),
     ON_VOLUME(
             "on-volume",
             "false",
@@ -139,7 +139,7 @@ public enum NodeOption {
             "source-hosts",
             "none",
             "HOST or HOST:PORT, with commas",
-            "The database servers that [sources](sources.md) can read. A name with a private or loopback address needs that address in the list too."),
+            "The database servers that [sources](../how-to/data/sources.md) can read. A name with a private or loopback address needs that address in the list too."),
     JDBC_DRIVERS(
             "jdbc-drivers",
             "none",
@@ -159,12 +159,12 @@ public enum NodeOption {
             "export-locations",
             "none",
             "directories and s3://BUCKET/PREFIX, with commas",
-            "Where the node can write [exports](exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
+            "Where the node can write [exports](../how-to/data/exporting.md), for every token that administers a graph. No directory may contain `data`, or be inside of it."),
     ARCHIVE_LOCATION(
             "archive-location",
             "none",
             "a directory or s3://BUCKET/PREFIX",
-            "Where the node keeps [hibernated graphs and backups](archives.md). All nodes of a cell must reach the same one."),
+            "Where the node keeps [hibernated graphs and backups](../how-to/operations/archives.md). All nodes of a cell must reach the same one."),
     HIBERNATE_AFTER(
             "hibernate-after",
             "none",
@@ -200,7 +200,7 @@ public enum NodeOption {
             "embedding-models",
             "none",
             "models, with commas",
-            "The [embedding models](embeddings.md) for `@embed` and searches by meaning, for every token that can query a graph. "
+            "The [embedding models](../how-to/search/embeddings.md) for `@embed` and searches by meaning, for every token that can query a graph. "
                     + "Each is `OWNER/NAME` on the hub, a directory, or the URL of an OpenAI-compatible API. The first is the default."),
     EMBEDDING_HUB(
             "embedding-hub",
@@ -301,7 +301,7 @@ public enum NodeOption {
             "peers",
             "none",
             "HOST:PORT, with commas",
-            "The REST addresses of nodes that [form a cluster by themselves](kubernetes.md#how-the-cluster-forms), in the same order on each. This node's entry has the host of `cluster-address`."),
+            "The REST addresses of nodes that [form a cluster by themselves](../how-to/operations/kubernetes.md#how-the-cluster-forms), in the same order on each. This node's entry has the host of `cluster-address`."),
     PEER_TOKEN(
             "peer-token",
             "none",

@@ -184,7 +184,7 @@ class ReplicationTest {
 
     private void assertPageShowsWhatCommandsPrint() throws IOException {
         String page =
-                Files.readString(Repository.file("docs/clusters.md"))
+                Files.readString(Repository.file("docs/how-to/operations/clusters.md"))
                         .replace("https://10.0.0.1:7420", node(2).url());
         Files.copy(
                 node(0).data().resolve("cluster/authority.pem"), folder.resolve("authority.pem"));
