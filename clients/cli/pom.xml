@@ -32,7 +32,8 @@
       <resource><directory>src/main/resources</directory></resource>
       <resource>
         <directory>../../docs</directory>
-        <includes><include>*.md</include></includes>
+        <includes><include>**/*.md</include></includes>
+        <excludes><exclude>decisions/**</exclude><exclude>internals/**</exclude></excludes>
         <targetPath>dev/hedgerow/cli</targetPath>
       </resource>
     </resources>

@@ -520,9 +520,12 @@ class CommandsTest {
     @Test
     void helpPrintsEveryPageOfTheDocuments() throws IOException {
         List<String> pages;
-        try (Stream<Path> files = Files.list(Repository.file("docs"))) {
+        Path docs = Repository.file("docs");
+        try (Stream<Path> files = Files.walk(docs)) {
             pages =
-                    files.filter(Files::isRegularFile)
+                    files.filter(file -> file.toString().endsWith(".md"))
+                            .filter(page -> !page.startsWith(docs.resolve("decisions")))
+                            .filter(page -> !page.startsWith(docs.resolve("internals")))
                             .map(page -> page.getFileName().toString().replace(".md", ""))
                             .filter(page -> !page.equals("README"))
                             .toList();
@@ -530,6 +533,7 @@ class CommandsTest {
 
         assertThat(pages)
                 .hasSizeGreaterThanOrEqualTo(5)
+                .doesNotHaveDuplicates()
                 .allSatisfy(page -> {
                     node.forget();
                     assertThat(run("help", page)).isZero();

@@ -34,7 +34,8 @@ final class ExportPageTest {
                             flags)) {
                 node.start();
                 var examples =
-                        PageExamples.of(Files.readString(Repository.file("docs/how-to/data/exporting.md")));
+                        PageExamples.of(
+                                Files.readString(Repository.file("docs/how-to/data/exporting.md")));
                 assertThat(PageExamples.run(node, folder, examples)).isEmpty();
             }
             assertThat(s3.get("graphs/roads-1/edges/Road/part-00000.csv"))

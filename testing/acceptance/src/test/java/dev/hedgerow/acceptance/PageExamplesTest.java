@@ -70,7 +70,8 @@ final class PageExamplesTest {
             Files.copy(FLIGHTS.resolve(file), folder.resolve(file));
         }
         var examples = new ArrayList<Example>();
-        for (String page : List.of("README.md", "docs/tutorial/tutorial.md", "docs/reference/rest-api.md")) {
+        for (String page :
+                List.of("README.md", "docs/tutorial/tutorial.md", "docs/reference/rest-api.md")) {
             examples.addAll(examples(page));
         }
 
@@ -146,7 +147,11 @@ final class PageExamplesTest {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(FLIGHTS.resolve(file), files.resolve(file));
         }
-        var examples = new ArrayList<>(examples("docs/how-to/data/analytics.md"));
+        String page = Files.readString(ROOT.resolve("docs/how-to/data/analytics.md"));
+        // SparkTest runs the rest
+        var examples =
+                new ArrayList<>(
+                        PageExamples.of(page.substring(0, page.indexOf("## On Apache Spark"))));
         examples.add(new Example(0, "hedgerow graph delete air --yes", ""));
 
         assertThat(examples).hasSizeGreaterThan(5);
@@ -166,7 +171,7 @@ final class PageExamplesTest {
         examples.addAll(examples("docs/how-to/data/loading-files.md"));
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
         examples.addAll(examples("docs/reference/cypher.md"));
-        examples.addAll(examples("docs/how-to/search/hybrid-search.md"));
+        examples.addAll(examples("docs/how-to/search/search.md"));
         examples.addAll(examples("docs/how-to/clients/agents.md"));
         examples.addAll(examples("docs/how-to/versions/reviews.md"));
         examples.addAll(examples("docs/how-to/operations/operating-a-node.md"));

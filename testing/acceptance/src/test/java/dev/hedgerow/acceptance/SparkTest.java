@@ -51,7 +51,7 @@ final class SparkTest {
         node.start();
         Assumptions.assumeTrue(
                 new ProcessBuilder("sh", "-c", "command -v spark-class").start().waitFor() == 0,
-                "needs Spark on the PATH: see docs/how-to/data/spark.md");
+                "needs Spark on the PATH: see docs/how-to/data/analytics.md");
         Process process = daemon("master.Master", "--port", "0");
         Matcher address;
         do {
@@ -135,7 +135,9 @@ final class SparkTest {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(Repository.file("examples/flights/" + file), folder.resolve(file));
         }
-        run(Files.readString(Repository.file("docs/how-to/data/spark.md")));
+        String page = Files.readString(Repository.file("docs/how-to/data/analytics.md"));
+        run(page.substring(0, page.indexOf("## In a query")));
+        run(page.substring(page.indexOf("## On Apache Spark")));
         nodeAgrees("air", "pagerank --weight flights --iterations 10", "pagerank", 3376);
         nodeAgrees("air", "communities --method label-propagation", "community", 3376);
         assertThat(folder.resolve("staging")).isEmptyDirectory();

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each scenario of {@code docs/explanation/scenarios.md} has a test with its id, and each id has a scenario.
+ * Each scenario of {@code docs/explanation/scenarios.md} has a test with its id, and each id has a
+ * scenario.
  */
 final class ScenariosTest {
     private static final Pattern SCENARIO = Pattern.compile("(?m)^- \\*\\*([A-Z]\\d+)\\*\\*");

@@ -200,7 +200,7 @@ record SparkEngine(
                 .findFirst()
                 .orElseThrow(() ->
                         UsageErrors.of(
-                                "spark-submit is neither in SPARK_HOME nor on the PATH: see 'hedgerow help spark'"));
+                                "spark-submit is neither in SPARK_HOME nor on the PATH: see 'hedgerow help analytics'"));
     }
 
     private List<String> command(Path program, String graph, long rows, Path folder) {

@@ -7,8 +7,9 @@
  * {@code .gq} text, so later errors need no source map.
  *
  * <p>The languages differ in set semantics of patterns, hop bounds, the order of nulls, ids and
- * upserts; {@code docs/reference/gq.md} lists the rules. The variable {@code $p} is called {@code $p} in the
- * AST, and generated variables begin with {@code #}, so neither can collide with a column.
+ * upserts; {@code docs/reference/gq.md} lists the rules. The variable {@code $p} is called {@code
+ * $p} in the AST, and generated variables begin with {@code #}, so neither can collide with a
+ * column.
  */
 @NullMarked
 package dev.hedgerow.cypher.gq;

@@ -21,7 +21,8 @@ class ConfigurationTest {
 
     @Test
     void referenceIsWhatTheCodeSays() throws IOException {
-        GeneratedFile.assertCurrent("docs/reference/configuration.md", ConfigurationPage.markdown());
+        GeneratedFile.assertCurrent(
+                "docs/reference/configuration.md", ConfigurationPage.markdown());
     }
 
     @Test
