@@ -109,7 +109,9 @@ public final class OperationCommands implements PlainCommand.Group {
     @Command(name = "start", description = "Start an action, which can wait for other operations")
     int start(
             @Parameters(paramLabel = "GRAPH[@BRANCH]") GraphAddress address,
-            @Parameters(paramLabel = "ACTION", description = "refresh, promote, warm or compact")
+            @Parameters(
+                            paramLabel = "ACTION",
+                            description = "refresh, promote, warm, compact or backup")
                     String action,
             @Option(
                             names = "--runs-after",
