@@ -35,9 +35,16 @@
     <module>engine/embeddings</module>
     <module>engine/onnx</module>
     <module>engine/query</module>
-    <module>node/api</module>
+    <module>engine/database</module>
+    <module>features/api</module>
+    <module>features/core</module>
+    <module>features/reviews</module>
+    <module>features/sources</module>
+    <module>features/archives</module>
+    <module>features/automation</module>
+    <module>features/placement</module>
+    <module>features/tables</module>
     <module>node/console</module>
-    <module>node/service</module>
     <module>node/bolt</module>
     <module>node/server</module>
     <module>clients/java</module>
@@ -201,7 +208,14 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>onnx</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hedgerow</groupId><artifactId>service</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId><version>${project.version}</version></dependency>

@@ -18,12 +18,13 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-common</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

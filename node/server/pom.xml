@@ -11,30 +11,41 @@
   <artifactId>server</artifactId>
   <dependencies>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>store</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>search</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>machines</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cluster</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>connectors</artifactId></dependency>
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>imports</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>columns</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>embeddings</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>service</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>reviews</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>sources</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>console</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId></dependency>
@@ -57,12 +68,6 @@
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson3</artifactId></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>packaged-node</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -1,4 +1,4 @@
-// Generated from openapi.yaml by GeneratedFilesTest. Change the records in node/api instead.
+// Generated from openapi.yaml by GeneratedFilesTest. Change the records in features/api instead.
 
 export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
 

@@ -7,6 +7,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +20,17 @@ import org.jspecify.annotations.Nullable;
 public final class FolderLock implements AutoCloseable {
     private static final String FILE = "lock";
 
+    /**
+     * The folders that this process has locked. It must not open their files again: closing any
+     * descriptor of a file releases all POSIX locks of the process on it.
+     */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private final Path folder;
     private final FileChannel channel;
 
-    private FolderLock(FileChannel channel) {
+    private FolderLock(Path folder, FileChannel channel) {
+        this.folder = folder;
         this.channel = channel;
     }
 
@@ -33,25 +43,40 @@ public final class FolderLock implements AutoCloseable {
     public static FolderLock take(Path folder) {
         try {
             Files.createDirectories(folder);
-            var channel =
-                    FileChannel.open(
-                            folder.resolve(FILE),
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.WRITE);
-            if (tryLock(channel) == null) {
-                channel.close();
-                throw HedgerowException.of(
-                        Failure.LOCKED,
-                        "The data in %s is in use by another node; stop that node first"
-                                .formatted(folder));
+            Path real = folder.toRealPath();
+            if (!HELD.add(real)) {
+                throw inUse(folder);
             }
-            return new FolderLock(channel);
+            try {
+                return new FolderLock(real, locked(folder));
+            } catch (IOException | RuntimeException e) {
+                HELD.remove(real);
+                throw e;
+            }
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,
                     Failure.INPUT_OUTPUT,
                     "The directory %s cannot be locked: %s".formatted(folder, e.getMessage()));
         }
+    }
+
+    private static FileChannel locked(Path folder) throws IOException {
+        var channel =
+                FileChannel.open(
+                        folder.resolve(FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        if (tryLock(channel) == null) {
+            channel.close();
+            throw inUse(folder);
+        }
+        return channel;
+    }
+
+    private static HedgerowException inUse(Path folder) {
+        return HedgerowException.of(
+                Failure.LOCKED,
+                "The data in %s is in use by another node or program; stop that one first"
+                        .formatted(folder));
     }
 
     private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
@@ -64,12 +89,17 @@ public final class FolderLock implements AutoCloseable {
 
     /** Releases the lock. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (!channel.isOpen()) {
+            return;
+        }
         try {
             channel.close();
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e, Failure.INPUT_OUTPUT, "The lock of a directory cannot be released");
+        } finally {
+            HELD.remove(folder);
         }
     }
 }

@@ -5,8 +5,8 @@ import dev.hedgerow.bolt.cluster.Tunnels;
 import dev.hedgerow.bolt.net.NettyServer;
 import dev.hedgerow.bolt.session.Session;
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.service.UseCases;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,7 +56,7 @@ public final class BoltServer implements AutoCloseable {
      */
     public static BoltServer start(
             Settings settings,
-            UseCases useCases,
+            Core core,
             Optional<Cluster> cluster,
             Admission admission,
             Observer observer,
@@ -65,12 +65,12 @@ public final class BoltServer implements AutoCloseable {
         var address = new InetSocketAddress(settings.address().getAddress(), server.port());
         Optional<Members> members = cluster.map(each -> new Members(each, address, environment));
         var context =
-                new Session.Context(useCases, admission, observer, members, settings, environment);
+                new Session.Context(core, admission, observer, members, settings, environment);
         server.accept(context);
         return new BoltServer(
                 server,
                 members,
-                new Tunnels(cluster.map(Cluster::peers), useCases.fleet().link(), context));
+                new Tunnels(cluster.map(Cluster::peers), core.locator().link(), context));
     }
 
     public int port() {

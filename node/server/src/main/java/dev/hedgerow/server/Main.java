@@ -4,6 +4,7 @@ import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -32,7 +33,6 @@ import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.service.Principal;
 import dev.hedgerow.store.Stores;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -80,11 +80,7 @@ public final class Main {
         this.configuration = configuration;
         this.world = world;
         this.restContext =
-                new RestContext(
-                        world,
-                        configuration.quotas(),
-                        LIMITS.bodies().memoryMax(),
-                        configuration.data().resolve("uploads"));
+                new RestContext(world, configuration.quotas(), LIMITS.bodies().memoryMax());
         this.gateway = new Gateway(restContext, world);
         this.startedAt = world.clock().instant();
     }
@@ -222,7 +218,7 @@ public final class Main {
             Node started = Node.start(configuration, address, world);
             started.whenFailed(Main::end);
             node.set(Optional.of(started));
-            files.token(started.useCases().accessTokens());
+            files.token(started.core().accessTokens());
             tls.ifPresent(certificate -> certificate.start(started, meters));
             tables.set(
                     configuration
@@ -236,8 +232,8 @@ public final class Main {
                             .flatMap(requested -> open(requested, started, tls, meters)));
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> stop(httpServer, started, files, stopped)));
-            gateway.open(started.useCases().fleet(), started.cellClient(), meters);
-            restContext.open(started.useCases(), started.id());
+            gateway.open(started.core().locator(), started.cellClient(), meters);
+            restContext.open(started.core(), started.routes(), started.id());
             started.measure(meters, configuration.data(), world);
             started.warmUp(world);
         } catch (RuntimeException | Error e) {
@@ -253,7 +249,7 @@ public final class Main {
     private void printAddresses(NodeFiles files, String url) {
         System.out.println("hedgerow: data in " + configuration.data());
         System.out.println(
-                node.get().orElseThrow().useCases().accessTokens().areHere()
+                node.get().orElseThrow().core().accessTokens().areHere()
                         ? "hedgerow: the administrator's token is in " + files.tokenFile()
                         : "hedgerow: this is a cell of a fleet, and accepts its tokens");
         bolt.get()
@@ -283,7 +279,7 @@ public final class Main {
     private Optional<String> consoleLink(NodeFiles files, String url) {
         try {
             Principal administrator =
-                    node.get().orElseThrow().useCases().accessTokens().caller(files.readToken());
+                    node.get().orElseThrow().core().accessTokens().caller(files.readToken());
             return Optional.of(
                     "hedgerow: console at %s/#code=%s (once, within %d minutes)"
                             .formatted(
@@ -320,8 +316,8 @@ public final class Main {
         return DynamoDbEndpoint.open(
                 new DynamoDbEndpoint.Settings(
                         configuration.bind(), requested, tls.map(Function.identity())),
-                started.tables(),
-                started.useCases().tableKeys(),
+                started.features().tables().tables(),
+                started.features().tables().keys(),
                 world,
                 meters);
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.server;
 
+import dev.hedgerow.archives.Archives;
 import dev.hedgerow.cluster.ClusterRecovery;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -10,7 +11,6 @@ import dev.hedgerow.server.node.ClusterStart;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.NodeFiles;
 import dev.hedgerow.server.node.RestoredDataFolder;
-import dev.hedgerow.service.TransferUseCases;
 import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Backups.Backup;
 import java.nio.file.Path;
@@ -162,7 +162,7 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
         Path folder = LocalPaths.requireLocal(Path.of(words.get(2)));
         var _ = PrivateFolders.make(folder);
         String id =
-                TransferUseCases.fetch(
+                Archives.fetch(
                         configuration.egress().archive(),
                         parts[0],
                         Stream.of(parts).skip(1).findFirst(),

@@ -5,7 +5,10 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.properties.HasName;
+import com.tngtech.archunit.core.domain.properties.HasOwner;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -26,6 +29,16 @@ import org.jspecify.annotations.NullMarked;
         importOptions = {ImportOption.DoNotIncludeTests.class})
 final class BoundariesTest {
     /** Separate programs, which do not run in the simulation. */
+    private static final String[] PROGRAMS = {
+        "dev.hedgerow.server..",
+        "dev.hedgerow.cli..",
+        "dev.hedgerow.harness..",
+        "dev.hedgerow.packagednode..",
+        "dev.hedgerow.testsupport..",
+        "dev.hedgerow.simulation*..",
+        "dev.hedgerow.torture.."
+    };
+
     private static final String[] OUTSIDE = {
         "dev.hedgerow.kernel..",
         "dev.hedgerow.client..",
@@ -90,11 +103,41 @@ final class BoundariesTest {
             onlyIn("io.netty..", "dev.hedgerow.dynamodb.http..", "dev.hedgerow.bolt.net..");
 
     @ArchTest
+    static final ArchRule ONLY_THE_DATABASE_WIRES_QUERIES_AND_OPERATIONS =
+            noClasses()
+                    .that(
+                            resideOutsideOfPackages(
+                                    "dev.hedgerow.database..", "dev.hedgerow.simulation.."))
+                    .should()
+                    .callConstructorWhere(
+                            JavaCall.Predicates.target(
+                                    HasOwner.Predicates.With.owner(
+                                            HasName.Predicates.nameMatching(
+                                                    "dev.hedgerow.(query.Queries|operations.OperationsRunner)"))));
+
+    @ArchTest
+    static final ArchRule LIBRARY_NEITHER_PRINTS_NOR_ENDS_THE_PROCESS =
+            noClasses()
+                    .that(resideOutsideOfPackages(PROGRAMS))
+                    .should()
+                    .accessField(System.class, "out")
+                    .orShould()
+                    .accessField(System.class, "err")
+                    .orShould()
+                    .callMethod(System.class, "exit", int.class)
+                    .orShould()
+                    .callMethod(Runtime.class, "halt", int.class)
+                    .orShould()
+                    .callMethod(Runtime.class, "addShutdownHook", Thread.class)
+                    .orShould()
+                    .dependOnClassesThat(resideInAPackage("sun.misc.."));
+
+    @ArchTest
     static final ArchRule CODE_LOGS_THROUGH_SYSTEM_LOGGER =
             noClasses()
                     .that()
                     .haveNameNotMatching(
-                            "dev.hedgerow.(server.node.Logs([$].*)?|simulation.LogLevels|bench.cluster.MemberMain)")
+                            "dev.hedgerow.(server.node.Logs([$].*)?|database.DataDirectory|simulation.LogLevels|bench.cluster.MemberMain)")
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("java.util.logging..", "org.slf4j..")

@@ -12,13 +12,15 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Limits cycles: the strongly connected components of the top-level classes of a module.
@@ -36,8 +38,35 @@ final class CyclesTest {
         assertThat(cycles("graphs/graph")).isEmpty();
     }
 
+    static Stream<String> bounded() {
+        return Stream.concat(Stream.of("engine/cypher", "engine/database"), ofTheServer());
+    }
+
+    /** The console has one class. */
+    static Stream<String> ofTheServer() {
+        return Stream.of("features", "node")
+                .flatMap(group ->
+                        Stream.of(Objects.requireNonNull(Repository.file(group).toFile().list()))
+                                .map(name -> group + "/" + name))
+                .filter(module ->
+                        !module.equals("node/console")
+                                && Files.exists(Repository.file(module + "/pom.xml")));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"engine/cypher"})
+    @MethodSource("ofTheServer")
+    void noModuleOfTheServerExceeds14000Lines(String module) throws IOException {
+        long lines = 0;
+        try (var files = Files.walk(Repository.file(module + "/src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                lines += Files.readAllLines(file).size();
+            }
+        }
+        assertThat(lines).isBetween(1L, 14_000L);
+    }
+
+    @ParameterizedTest
+    @MethodSource("bounded")
     void noCycleExceeds20Classes(String module) throws IOException {
         List<String> large =
                 cycles(module).stream()

@@ -54,9 +54,9 @@ final class DependenciesTest {
     }
 
     @Test
-    void engineBringsNoLibraryOfTheServer() {
+    void databaseBringsNoLibraryOfTheServer() {
         var brought = new TreeSet<String>();
-        collect("dev.hedgerow:query", brought);
+        collect("dev.hedgerow:database", brought);
 
         assertThat(brought)
                 .contains("org.rocksdb:rocksdbjni")

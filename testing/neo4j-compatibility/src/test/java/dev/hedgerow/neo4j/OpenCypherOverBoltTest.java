@@ -2,6 +2,7 @@ package dev.hedgerow.neo4j;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.cypher.tck.ClientScenario;
 import dev.hedgerow.cypher.tck.Scenario;
 import dev.hedgerow.cypher.tck.TestSuite;
 import dev.hedgerow.harness.SystemTier;
@@ -37,10 +38,7 @@ final class OpenCypherOverBoltTest {
         TestSuite suite = TestSuite.read();
         Queue<Scenario> open =
                 suite.scenarios().stream()
-                        .filter(each ->
-                                each.steps().stream()
-                                        .noneMatch(step ->
-                                                step.text().startsWith("there exists a procedure")))
+                        .filter(ClientScenario::isPossible)
                         .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
         int count = open.size();
         Map<String, String> problems = new ConcurrentSkipListMap<>();
@@ -61,7 +59,9 @@ final class OpenCypherOverBoltTest {
                                                     next = open.poll()) {
                                                 problems.put(
                                                         next.name(),
-                                                        new BoltScenario(session, suite.graphs())
+                                                        new ClientScenario(
+                                                                        new BoltClient(session),
+                                                                        suite.graphs())
                                                                 .run(next));
                                             }
                                         }

@@ -1,9 +1,9 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.core.CypherUseCases.Database;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.service.CypherUseCases.Database;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.bolt.session.Session.Context;
+import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryStream;
-import dev.hedgerow.service.CypherUseCases;
-import dev.hedgerow.service.CypherUseCases.Database;
-import dev.hedgerow.service.Principal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,7 +39,7 @@ final class LocalTransaction implements OpenTransaction {
     private final Database database;
     private final Start start;
     private final Deadline deadline;
-    private final CypherUseCases.Transaction transaction;
+    private final CheckedTransaction transaction;
     private final Map<Long, Result> results = new HashMap<>();
     private long lastId = -1;
 
@@ -60,14 +60,14 @@ final class LocalTransaction implements OpenTransaction {
      */
     record Start(
             Principal principal,
-            CypherUseCases.Settings settings,
+            CheckedTransaction.Settings settings,
             Optional<Duration> timeout,
             boolean hidesWarnings) {}
 
     private static final class Result {
         private final long id;
         private final String cypher;
-        private final CypherUseCases.Statement statement;
+        private final CheckedTransaction.Statement statement;
 
         /** The memory of its parameters and its buffer. */
         private long bytes;
@@ -78,7 +78,7 @@ final class LocalTransaction implements OpenTransaction {
         private QueryStream.@Nullable Summary summary;
         private @Nullable HedgerowException failure;
 
-        Result(long id, String cypher, CypherUseCases.Statement statement, long bytes) {
+        Result(long id, String cypher, CheckedTransaction.Statement statement, long bytes) {
             this.id = id;
             this.cypher = cypher;
             this.statement = statement;
@@ -119,7 +119,7 @@ final class LocalTransaction implements OpenTransaction {
                                 .filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0)
                                 .orElse(TIMEOUT_MAX));
         this.transaction =
-                context.useCases().cypher().begin(start.principal(), database, start.settings());
+                context.core().cypher().begin(start.principal(), database, start.settings());
     }
 
     @Override
@@ -160,7 +160,7 @@ final class LocalTransaction implements OpenTransaction {
 
     /** The token can be a browser's session, which ends before its account. */
     private void authenticate() {
-        var _ = context.useCases().accessTokens().caller(login.token());
+        var _ = context.core().accessTokens().caller(login.token());
     }
 
     /** A {@code PULL} that was pipelined behind its {@code RUN} shares the check of that. */
@@ -199,7 +199,7 @@ final class LocalTransaction implements OpenTransaction {
             authenticate();
         }
         hasWaited = false;
-        CypherUseCases.Statement statement =
+        CheckedTransaction.Statement statement =
                 transaction.run(
                         cypher,
                         Options.of(request.fields().get(1), "the parameters").entries(),
@@ -355,7 +355,7 @@ final class LocalTransaction implements OpenTransaction {
                         ? List.of()
                         : Stream.concat(
                                         context
-                                                .useCases()
+                                                .core()
                                                 .cypher()
                                                 .behind(database, result.statement)
                                                 .stream()

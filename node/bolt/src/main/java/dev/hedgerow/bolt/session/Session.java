@@ -5,6 +5,12 @@ import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.bolt.cluster.CellTunnels;
 import dev.hedgerow.bolt.cluster.Members;
 import dev.hedgerow.bolt.cluster.Tunnel;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.CypherUseCases;
+import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
@@ -12,11 +18,6 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.CypherUseCases;
-import dev.hedgerow.service.CypherUseCases.Database;
-import dev.hedgerow.service.Principal;
-import dev.hedgerow.service.UseCases;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class Session implements Runnable {
      * @param members empty if the node runs alone
      */
     public record Context(
-            UseCases useCases,
+            Core core,
             Admission admission,
             BoltServer.Observer observer,
             Optional<Members> members,
@@ -256,7 +257,7 @@ public final class Session implements Runnable {
     }
 
     private Principal principal(Login user) {
-        return context.useCases().accessTokens().caller(user.token());
+        return context.core().accessTokens().caller(user.token());
     }
 
     private void whenReady(Request request, Login user) {
@@ -282,7 +283,7 @@ public final class Session implements Runnable {
                     Failure.FORBIDDEN,
                     "Impersonation is not supported. Log on with the token of that user.");
         }
-        return context.useCases().cypher().locate(principal, user.user(), options.string("db"));
+        return context.core().cypher().locate(principal, user.user(), options.string("db"));
     }
 
     private Map<String, Object> route(Request request, Login user) {
@@ -341,7 +342,7 @@ public final class Session implements Runnable {
                     case CypherUseCases.Elsewhere other ->
                             through(
                                     CellTunnels.open(
-                                            context.useCases().fleet().link(),
+                                            context.core().locator().link(),
                                             other.cell(),
                                             user,
                                             context.environment()),
@@ -363,7 +364,7 @@ public final class Session implements Runnable {
 
     private OpenTransaction inCell(
             Principal principal, Login user, Options options, Database database) {
-        CypherUseCases.Settings settings = settings(options, database);
+        CheckedTransaction.Settings settings = settings(options, database);
         Optional<Duration> timeout =
                 options.integer("tx_timeout").filter(millis -> millis > 0).map(Duration::ofMillis);
         var start =
@@ -383,7 +384,7 @@ public final class Session implements Runnable {
                         () -> new LocalTransaction(context, wire, account, user, database, start));
     }
 
-    private CypherUseCases.Settings settings(Options options, Database database) {
+    private CheckedTransaction.Settings settings(Options options, Database database) {
         Options metadata = options.map("tx_metadata");
         String mode = options.string("mode").orElse("w");
         if (!mode.equals("r") && !mode.equals("w")) {
@@ -395,7 +396,7 @@ public final class Session implements Runnable {
                     Failure.INVALID_REQUEST,
                     "The metadata 'isolation' is 'read committed' or 'serializable'");
         }
-        return new CypherUseCases.Settings(
+        return new CheckedTransaction.Settings(
                 isAutoCommit,
                 mode.equals("r"),
                 "serializable".equals(isolation),

@@ -2,12 +2,12 @@ package dev.hedgerow.server.bolt;
 
 import dev.hedgerow.bolt.Admission;
 import dev.hedgerow.bolt.BoltServer;
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
 import dev.hedgerow.server.node.Node;
 import dev.hedgerow.server.rest.RestContext;
-import dev.hedgerow.service.Principal;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -45,7 +45,7 @@ public final class BoltEndpoint {
         BoltServer server =
                 BoltServer.start(
                         settings,
-                        node.useCases(),
+                        node.core(),
                         node.membership(),
                         principal -> admit(principal, own, rest),
                         observer,

@@ -15,17 +15,17 @@ import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Directory;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.rest.GraphRoutes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.server.rest.GraphRoutes;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Parameters;
-import dev.hedgerow.server.route.Reply;
-import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.FleetUseCases;
-import dev.hedgerow.service.Principal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +38,14 @@ import java.util.function.Supplier;
 /** Takes a call to the cells that answer it, by the {@link Endpoint.Site} of its endpoint. */
 final class Dispatcher {
 
-    private final FleetUseCases fleet;
+    private final GraphLocator fleet;
     private final GraphProxy proxy;
     private final FleetLists lists;
 
     /** Endpoints whose site needs more than the parameters to find, or a merge of answers. */
     private final Map<Endpoint<?, ?>, Function<Visit, Reply>> special = new HashMap<>();
 
-    Dispatcher(FleetUseCases fleet, GraphProxy proxy, FleetLists lists) {
+    Dispatcher(GraphLocator fleet, GraphProxy proxy, FleetLists lists) {
         this.fleet = fleet;
         this.proxy = proxy;
         this.lists = lists;
@@ -207,7 +207,7 @@ final class Dispatcher {
                         graph,
                         () -> !visit.call().isConsumed(),
                         () -> {
-                            FleetUseCases.Addressee to =
+                            GraphLocator.Addressee to =
                                     fleet.addressee(visit.principal(), visit.call().key(), current);
                             try {
                                 return proxy.inCell(visit, to.cell());

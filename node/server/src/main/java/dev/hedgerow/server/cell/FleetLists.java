@@ -16,6 +16,10 @@ import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.FanOut;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Topology;
+import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -23,10 +27,6 @@ import dev.hedgerow.server.http.HttpCall;
 import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.http.LocalRequests;
 import dev.hedgerow.server.rest.RestContext;
-import dev.hedgerow.server.route.Parameters;
-import dev.hedgerow.server.route.Reply;
-import dev.hedgerow.service.FleetUseCases;
-import dev.hedgerow.service.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,14 +54,14 @@ final class FleetLists {
     private static final int RECENT = 50;
     private static final Duration POLL = Duration.ofSeconds(1);
     private final RestContext context;
-    private final FleetUseCases fleet;
+    private final GraphLocator fleet;
     private final GraphProxy proxy;
     private final LocalRequests json;
     private final Environment environment;
 
     FleetLists(
             RestContext context,
-            FleetUseCases fleet,
+            GraphLocator fleet,
             GraphProxy proxy,
             List<HttpRoute> routes,
             Environment environment) {

@@ -2,6 +2,8 @@ package dev.hedgerow.server.cell;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,8 +12,6 @@ import dev.hedgerow.server.http.Handler;
 import dev.hedgerow.server.http.HttpCall;
 import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.rest.RestContext;
-import dev.hedgerow.server.route.Reply;
-import dev.hedgerow.service.FleetUseCases;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class Gateway {
     }
 
     /** Must be called before the context opens. */
-    public void open(FleetUseCases fleet, CellClient client, MeterRegistry meters) {
+    public void open(GraphLocator fleet, CellClient client, MeterRegistry meters) {
         var proxy =
                 new GraphProxy(
                         fleet, new Forwarder(fleet.link(), client, meters), new Ids(environment));
@@ -67,8 +67,8 @@ public final class Gateway {
                     String method = call.parameter("method");
                     int max = method.equals(CellLink.JOIN) ? JOIN_BYTES_MAX : CellLink.BYTES_MAX;
                     byte[] answer =
-                            context.useCases()
-                                    .fleet()
+                            context.core()
+                                    .locator()
                                     .link()
                                     .receive(
                                             call.header(CellClient.TICKET).orElse(""),
@@ -83,7 +83,7 @@ public final class Gateway {
         if (endpoint.site() == Endpoint.Site.NODE) {
             return local.handle(call);
         }
-        CellLink link = context.useCases().fleet().link();
+        CellLink link = context.core().locator().link();
         if (!link.topology().isDistributed()) {
             try {
                 return local.handle(call);

@@ -1,12 +1,12 @@
 package dev.hedgerow.server.cell;
 
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.EventSink;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Threads;
 import dev.hedgerow.server.http.HttpCall;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.EventSink;
-import dev.hedgerow.server.route.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,12 +3,12 @@ package dev.hedgerow.server.cell;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.cells.Router;
+import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.server.route.Reply;
-import dev.hedgerow.service.FleetUseCases;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 final class GraphProxy {
 
     private final Ids ids;
-    private final FleetUseCases fleet;
+    private final GraphLocator fleet;
     private final Router router;
     private final Forwarder forwarder;
 
-    GraphProxy(FleetUseCases fleet, Forwarder forwarder, Ids ids) {
+    GraphProxy(GraphLocator fleet, Forwarder forwarder, Ids ids) {
         this.ids = ids;
         this.fleet = fleet;
         this.router = fleet.router();

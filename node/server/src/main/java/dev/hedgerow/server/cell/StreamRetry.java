@@ -1,12 +1,12 @@
 package dev.hedgerow.server.cell;
 
 import dev.hedgerow.api.Problem;
+import dev.hedgerow.core.EventSink;
+import dev.hedgerow.core.LineSink;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.route.EventSink;
-import dev.hedgerow.server.route.LineSink;
-import dev.hedgerow.server.route.Problems;
-import dev.hedgerow.server.route.Reply;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -4,12 +4,12 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.api.StoredQueryEndpoints;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.Handler;
 import dev.hedgerow.server.http.HttpCall;
-import dev.hedgerow.server.route.Reply;
-import dev.hedgerow.service.AccessLevel;
-import dev.hedgerow.service.Principal;
 import java.util.Set;
 
 /**

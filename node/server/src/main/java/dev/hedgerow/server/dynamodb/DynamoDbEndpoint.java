@@ -8,7 +8,7 @@ import dev.hedgerow.dynamodb.PortLimits;
 import dev.hedgerow.dynamodb.Tables;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.node.NodeConfiguration;
-import dev.hedgerow.service.TableKeys;
+import dev.hedgerow.tables.TableKeys;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.hedgerow.server.http;
 
-import dev.hedgerow.server.route.Reply;
+import dev.hedgerow.core.Reply;
 
 /**
  * Code that handles the requests to one route. It may block. An exception becomes a problem

@@ -1,9 +1,9 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Form;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.Quota;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Form;
 import java.io.InputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

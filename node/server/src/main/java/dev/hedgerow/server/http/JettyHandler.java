@@ -1,5 +1,8 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
@@ -10,9 +13,6 @@ import dev.hedgerow.server.http.limit.ConnectionTracker;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Problems;
-import dev.hedgerow.server.route.Reply;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -2,12 +2,12 @@ package dev.hedgerow.server.http;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.RequestFormat;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Form;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.Quota;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Form;
-import dev.hedgerow.server.route.Problems;
-import dev.hedgerow.server.route.Reply;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.LinkedHashMap;

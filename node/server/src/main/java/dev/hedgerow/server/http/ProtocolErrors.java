@@ -1,8 +1,8 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.core.Problems;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.route.Problems;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;

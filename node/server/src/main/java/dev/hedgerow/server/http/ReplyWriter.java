@@ -1,13 +1,13 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.core.EventSink;
+import dev.hedgerow.core.LineSink;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.limit.ConnectionTracker;
 import dev.hedgerow.server.http.limit.Reservation;
-import dev.hedgerow.server.route.EventSink;
-import dev.hedgerow.server.route.LineSink;
-import dev.hedgerow.server.route.Problems;
-import dev.hedgerow.server.route.Reply;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,5 +1,7 @@
 package dev.hedgerow.server.http;
 
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Form;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -7,8 +9,6 @@ import dev.hedgerow.kernel.JsonSize;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Form;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

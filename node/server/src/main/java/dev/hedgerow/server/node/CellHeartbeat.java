@@ -4,15 +4,16 @@ import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellStatus;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Membership;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceState;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.placement.GraphPlacement;
 import dev.hedgerow.server.cell.CellClient;
-import dev.hedgerow.service.UseCases;
-import dev.hedgerow.service.UseCases.ServiceDependencies;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.File;
@@ -36,26 +37,28 @@ final class CellHeartbeat implements AutoCloseable {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
     private final NodeConfiguration configuration;
-    private final ServiceDependencies parts;
+    private final Core core;
+    private final Fleet fleet;
     private final InstanceId self;
     private volatile boolean isClosed;
     private volatile long contact;
     private volatile long findings;
     private volatile long silent;
 
-    CellHeartbeat(NodeConfiguration configuration, ServiceDependencies parts, InstanceId self) {
+    CellHeartbeat(NodeConfiguration configuration, Core core, Fleet fleet, InstanceId self) {
         this.configuration = configuration;
-        this.parts = parts;
+        this.core = core;
+        this.fleet = fleet;
         this.self = self;
-        this.contact = parts.environment().clock().nanos();
+        this.contact = core.environment().clock().nanos();
     }
 
     /**
      * The first report is sent before this returns, so that the node is a route as soon as it is
      * ready.
      */
-    void start(UseCases useCases, CellClient client) {
-        Cells cells = parts.cells();
+    void start(GraphPlacement placement, CellClient client) {
+        Cells cells = core.cells();
         var _ = attempt(() -> cells.membership().beat(Optional.of(report())), "");
         repeat(
                 "cell-report",
@@ -63,8 +66,8 @@ final class CellHeartbeat implements AutoCloseable {
         repeat(
                 "revocations",
                 () -> {
-                    useCases.accessTokens().followRevocations();
-                    contact = parts.environment().clock().nanos();
+                    core.accessTokens().followRevocations();
+                    contact = core.environment().clock().nanos();
                 });
         repeat("cell-probes", client::probe);
         if (cells.link().isControl()) {
@@ -75,9 +78,9 @@ final class CellHeartbeat implements AutoCloseable {
                         if (!cells.link().topology().isDistributed()) {
                             return;
                         }
-                        findings = useCases.fleet().findings();
+                        findings = placement.findings();
                         silent =
-                                parts.store().transact(cells.registry()::statuses).stream()
+                                core.store().transact(cells.registry()::statuses).stream()
                                         .filter(CellStatus::isSilent)
                                         .count();
                         if (leads()) {
@@ -90,7 +93,7 @@ final class CellHeartbeat implements AutoCloseable {
 
     /** A fenced store must not go on with its backups, sources and moves. */
     void whenRemoved(Consumer<HedgerowException> end) {
-        repeat("cell-removal", () -> parts.cells().link().removal().ifPresent(end));
+        repeat("cell-removal", () -> core.cells().link().removal().ifPresent(end));
     }
 
     void measure(MeterRegistry meters) {
@@ -105,25 +108,25 @@ final class CellHeartbeat implements AutoCloseable {
                 .register(meters);
         Gauge.builder(
                         "hedgerow.registry.contact.age",
-                        () -> (parts.environment().clock().nanos() - contact) / 1e9)
+                        () -> (core.environment().clock().nanos() - contact) / 1e9)
                 .description(
                         "Time since this node last heard of revoked tokens; at registry-grace it refuses all")
                 .baseUnit("seconds")
                 .strongReference(true)
                 .register(meters);
-        Gauge.builder("hedgerow.cells", () -> parts.cells().link().topology().peers().size())
+        Gauge.builder("hedgerow.cells", () -> core.cells().link().topology().peers().size())
                 .description("Cells of the fleet")
                 .strongReference(true)
                 .register(meters);
     }
 
     private boolean leads() {
-        return parts.cluster().map(cluster -> !cluster.heard().isEmpty()).orElse(true);
+        return core.cluster().map(cluster -> !cluster.heard().isEmpty()).orElse(true);
     }
 
     private void repeat(String name, Runnable duty) {
-        Clock clock = parts.environment().clock();
-        parts.environment()
+        Clock clock = core.environment().clock();
+        core.environment()
                 .threads()
                 .start(
                         name,
@@ -146,7 +149,7 @@ final class CellHeartbeat implements AutoCloseable {
             String message = String.valueOf(e.getMessage());
             if (!isClosed
                     && !message.equals(before)
-                    && parts.cells().link().topology().isDistributed()) {
+                    && core.cells().link().topology().isDistributed()) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "A heartbeat of the fleet failed: {0}",
@@ -158,10 +161,10 @@ final class CellHeartbeat implements AutoCloseable {
 
     private Cell.Report report() {
         List<Cell.Member> members =
-                parts.fleet().instances(Page.Request.first(Page.Request.LIMIT_MAX)).items().stream()
+                fleet.instances(Page.Request.first(Page.Request.LIMIT_MAX)).items().stream()
                         .filter(each ->
                                 each.id().equals(self)
-                                        || (parts.cluster().isPresent()
+                                        || (core.cluster().isPresent()
                                                 && each.state() == InstanceState.READY))
                         .sorted(Comparator.comparing(each -> !each.id().equals(self)))
                         .map(this::member)
@@ -172,10 +175,10 @@ final class CellHeartbeat implements AutoCloseable {
                 authority(),
                 VolumeStart.limited(
                         new Cell.Load(
-                                parts.store().bytes(),
+                                core.store().bytes(),
                                 disk.getUsableSpace(),
                                 disk.getTotalSpace(),
-                                parts.queries().bytes()),
+                                core.queries().bytes()),
                         configuration));
     }
 
@@ -185,7 +188,7 @@ final class CellHeartbeat implements AutoCloseable {
                 (configuration.listening().tls().isPresent() ? "https://" : "http://")
                         + instance.spec().address(),
                 instance.spec().zone(),
-                parts.fleet().volumesOf(instance.id()).stream()
+                fleet.volumesOf(instance.id()).stream()
                         .map(volume -> volume.id().value())
                         .toList());
     }

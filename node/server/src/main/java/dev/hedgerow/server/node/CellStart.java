@@ -8,13 +8,14 @@ import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.core.Quotas;
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.node.CellOptions.Role;
-import dev.hedgerow.service.UseCases;
 import dev.hedgerow.store.Store;
 import java.util.Optional;
 import java.util.stream.Gatherers;
@@ -75,7 +76,7 @@ record CellStart(
     }
 
     private Cells open() {
-        UseCases.Quotas quotas = configuration.quotas();
+        Quotas quotas = configuration.quotas();
         return Cells.open(
                 store,
                 network,

@@ -2,11 +2,12 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.core.Quotas;
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -32,7 +33,7 @@ public final class ClusterStart {
         Path data = configuration.data();
         ClusterSetup.requireNoMember(data);
         try (Store store = Stores.open(data.resolve("store"), environment, StoreOptions.DEFAULT)) {
-            Identity identity = Identity.next(data, store, environment);
+            Identity identity = Node.identity(data, store, environment);
             var setup =
                     new ClusterSetup(
                             data,

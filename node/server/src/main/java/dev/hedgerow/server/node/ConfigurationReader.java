@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.core.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Failure;
@@ -7,14 +8,13 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.placement.ClusterUseCases;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
 import dev.hedgerow.server.node.NodeConfiguration.ClusterOptions;
 import dev.hedgerow.server.node.NodeConfiguration.DynamoDb;
 import dev.hedgerow.server.node.NodeConfiguration.Join;
 import dev.hedgerow.server.node.NodeConfiguration.ListenAddress;
 import dev.hedgerow.server.node.NodeConfiguration.TlsOptions;
-import dev.hedgerow.service.ClusterUseCases;
-import dev.hedgerow.service.UseCases.Quotas;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;

@@ -5,9 +5,14 @@ import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cells.Tier;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
-import dev.hedgerow.columns.CypherExpressions;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.rest.CoreRoutes;
 import dev.hedgerow.cypher.Cypher;
-import dev.hedgerow.dynamodb.Tables;
+import dev.hedgerow.database.Database;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.embeddings.Models;
@@ -20,25 +25,13 @@ import dev.hedgerow.fleet.LocalVolumes;
 import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.graph.DeletedGraphs;
-import dev.hedgerow.graph.Graphs;
-import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.VolumeId;
-import dev.hedgerow.operations.OperationType;
-import dev.hedgerow.operations.Operations;
-import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.cell.CellClient;
 import dev.hedgerow.server.csv.CsvFiles;
-import dev.hedgerow.server.rest.source.SourceMeters;
-import dev.hedgerow.server.rest.transfer.TransferMeters;
-import dev.hedgerow.service.AutomationUseCases;
-import dev.hedgerow.service.TransferUseCases;
-import dev.hedgerow.service.UseCases;
-import dev.hedgerow.service.UseCases.ServiceDependencies;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -48,12 +41,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** All components of a node except its servers. */
 public final class Node implements AutoCloseable {
@@ -61,7 +54,6 @@ public final class Node implements AutoCloseable {
 
     private static final String DEPOSED =
             "A newer process has joined as this instance; this one is rejected from now on";
-    private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
 
     /** The share of the heap that one query can use. */
     private static final int WORKING_SHARE = 4;
@@ -69,11 +61,12 @@ public final class Node implements AutoCloseable {
     private final Optional<Cluster> cluster;
     private final StartupStore store;
     private final Fleet fleet;
-    private final OperationsRunner runner;
-    private final Tables tables;
+    private final Database database;
     private final Models models;
     private final Queries queries;
-    private final UseCases useCases;
+    private final Core core;
+    private final Features features;
+    private final List<Route> routes;
     private final Heartbeat heartbeat;
     private final NodeMeters meters;
     private final CellClient cellClient;
@@ -84,7 +77,7 @@ public final class Node implements AutoCloseable {
     private Node(NodeConfiguration configuration, String address, Environment environment) {
         cluster = ClusterStart.member(configuration, environment);
         store = new StartupStore(store(configuration, environment));
-        Identity identity = Identity.next(configuration.data(), store, environment);
+        Identity identity = identity(configuration.data(), store, environment);
         var volumes = new LocalVolumes(configuration.data().resolve("volumes"));
         fleet = new Fleet(store, environment, volumes);
         var restoredDataFolder = new RestoredDataFolder(configuration.data());
@@ -98,75 +91,68 @@ public final class Node implements AutoCloseable {
                         .open(identity, restoredDataFolder.isDue());
         Instance joined = register(identity, spec(configuration, address));
         Volume volume = attach(identity.volume(), joined, configuration.cell());
-        var operations = new Operations(store, cells.link().self(), environment);
-        Graphs graphs = graphs(configuration, environment);
+        id = cluster.map(Cluster::id).orElse(identity.instance().value());
         models = models(configuration, environment);
-        Path files = fleet.folder(volume);
-        queries =
-                new Queries(store, graphs, operations, settings(configuration, files), environment);
-
-        tables =
-                new Tables(
+        database =
+                Database.on(
                         store,
-                        operations,
-                        environment,
-                        RegistryTables.of(fleet, cells, operations));
-
-        var parts = dependencies(configuration, graphs, operations, environment);
-        useCases =
-                new UseCases(
-                        parts,
+                        cells,
+                        configuration.data().resolve("uploads"),
+                        settings(configuration, fleet.folder(volume)),
+                        environment);
+        Engine engine = database.engine();
+        queries = engine.queries();
+        core =
+                new Core(
+                        engine,
+                        egress(configuration),
+                        cluster,
                         configuration.quotas(),
-                        configuration.cell().grace(),
-                        configuration.cell().provider());
+                        configuration.cell().grace());
+        features = Features.of(core, fleet, id, configuration, environment);
+        routes = routes(configuration.data());
+        engine.parts().install(features.collect(Feature::parts));
         if (restoredDataFolder.isDue()) {
-            useCases.transfers().afterRestore();
+            features.placement().afterRestore();
             restoredDataFolder.complete();
         }
-        startMaintenance();
-        useCases.transfers().start(cluster.map(Cluster::id).orElse(identity.instance().value()));
-        runner = runner(operations, configuration);
-        runner.start(identity.instance(), identity.incarnation());
-        var deleted = new DeletedGraphs(store, graphs);
-        meters = new NodeMeters(store, graphs, queries, operations, deleted, environment);
-
-        id = cluster.map(Cluster::id).orElse(identity.instance().value());
+        engine.start(identity, features.collect(Feature::operationTypes), configuration.workers());
+        features.all().forEach(Feature::start);
+        var deleted = new DeletedGraphs(store, engine.graphs());
+        meters =
+                new NodeMeters(
+                        store, engine.graphs(), queries, engine.operations(), deleted, environment);
         heartbeat = startHeartbeat(fleet.ready(joined));
-        cellHeartbeat = new CellHeartbeat(configuration, parts, joined.id());
-        cellHeartbeat.start(useCases, cellClient);
+        cellHeartbeat = new CellHeartbeat(configuration, core, fleet, joined.id());
+        cellHeartbeat.start(features.placement(), cellClient);
         store.endStartup();
-        useCases.sources().start(configuration.workers());
     }
 
-    private ServiceDependencies dependencies(
-            NodeConfiguration configuration,
-            Graphs graphs,
-            Operations operations,
-            Environment environment) {
-        return new ServiceDependencies(
+    /** A restored copy of a member that its cluster has removed needs a new one. */
+    static Identity identity(Path data, Store store, Environment environment) {
+        return Identity.next(
+                data,
                 store,
-                graphs,
-                fleet,
-                cells,
-                operations,
-                queries,
-                tables,
-                cluster,
-                egress(configuration),
-                environment);
+                environment,
+                before ->
+                        new RestoredDataFolder(data).isDue()
+                                && !ClusterSetup.isMember(data)
+                                && before.isRetired(data, store, environment));
+    }
+
+    private List<Route> routes(Path data) {
+        return Feature.join(
+                Stream.of(
+                        CoreRoutes.of(
+                                core,
+                                features.tables()::target,
+                                folder -> NodeFiles.requireOutsideData(folder, data)),
+                        features.collect(Feature::routes)));
     }
 
     private Instance register(Identity identity, InstanceSpec spec) {
         return fleet.registerInstance(
                 identity.instance(), spec, Long.toString(identity.incarnation()));
-    }
-
-    private void startMaintenance() {
-        queries.limitMemory(() -> cells.link().topology().tier().queryBytes());
-        queries.dropDeletedGraphs();
-        tables.scheduleMaintenance();
-        useCases.storage().scheduleExpiry();
-        useCases.automation().startSensor();
     }
 
     private Egress egress(NodeConfiguration configuration) {
@@ -180,25 +166,12 @@ public final class Node implements AutoCloseable {
                 Membership.hasLeft(store) ? archive.readOnly() : archive);
     }
 
-    private Graphs graphs(NodeConfiguration configuration, Environment environment) {
-        return new Graphs(
-                store,
-                environment,
-                LoadRequest.Limits.in(configuration.data().resolve("uploads")),
-                new CypherExpressions(environment));
-    }
-
     private static Models models(NodeConfiguration configuration, Environment environment) {
         return Models.of(
                 configuration.queries().models(),
                 configuration.queries().hub(),
                 configuration.data().resolve("models"),
                 environment);
-    }
-
-    private OperationsRunner runner(Operations operations, NodeConfiguration configuration) {
-        return new OperationsRunner(
-                operations, operationTypes(queries), configuration.workers(), Failpoints.none());
     }
 
     private Heartbeat startHeartbeat(Instance self) {
@@ -257,14 +230,6 @@ public final class Node implements AutoCloseable {
                 new CsvFiles(
                         configuration.queries().csvFolders(), configuration.queries().csvHosts()),
                 models);
-    }
-
-    private List<OperationType<?>> operationTypes(Queries queries) {
-        var types = new ArrayList<OperationType<?>>(queries.operationTypes());
-        types.addAll(useCases.operationTypes());
-        types.addAll(tables.operationTypes());
-        types.addAll(useCases.cluster().operationTypes());
-        return types;
     }
 
     /**
@@ -343,13 +308,17 @@ public final class Node implements AutoCloseable {
         return cellClient;
     }
 
-    public UseCases useCases() {
-        return useCases;
+    public Core core() {
+        return core;
     }
 
-    /** The DynamoDB API for the store of this node. */
-    public Tables tables() {
-        return tables;
+    public Features features() {
+        return features;
+    }
+
+    /** The handlers of all endpoints that need a started node. */
+    public List<Route> routes() {
+        return routes;
     }
 
     /** The approximate size of the store on disk. */
@@ -383,26 +352,7 @@ public final class Node implements AutoCloseable {
         FunctionCounter.builder("hedgerow.embedding.failures", models, Models::failures)
                 .description("Calls in which an embedding model has failed")
                 .register(registry);
-        FunctionCounter.builder(
-                        "hedgerow.webhook.deliveries",
-                        useCases.automation(),
-                        AutomationUseCases::delivered)
-                .description("Events that receivers of webhooks have accepted")
-                .register(registry);
-        FunctionCounter.builder(
-                        "hedgerow.webhook.failures",
-                        useCases.automation(),
-                        AutomationUseCases::failedDeliveries)
-                .description("Attempts to deliver an event that have failed")
-                .register(registry);
-        FunctionCounter.builder(
-                        "hedgerow.export.rows",
-                        useCases.exports(),
-                        TransferUseCases.Exports::exportedRows)
-                .description("Rows of completed exports as Parquet or CSV")
-                .register(registry);
-        new TransferMeters(useCases.transfers(), registry).register();
-        SourceMeters.register(useCases.sources(), registry);
+        features.measure(registry);
         cluster.ifPresent(member -> new ClusterMeters(member, registry).register());
         meters.start(registry, data, environment);
         cellHeartbeat.measure(registry);
@@ -418,15 +368,13 @@ public final class Node implements AutoCloseable {
     public void close() {
         heartbeat.close();
         cellHeartbeat.close();
-        useCases.sources().stop();
-        useCases.transfers().stop();
-        useCases.automation().stopSensor();
+        features.all().reversed().forEach(Feature::close);
         meters.close();
-        var _ = runner.stop(OPERATIONS_GRACE);
+        // operations call other cells and models until they have stopped
+        database.engine().stop();
         cellClient.close();
         models.close();
-        queries.search().close();
+        database.close();
         fleet.close();
-        store.close();
     }
 }

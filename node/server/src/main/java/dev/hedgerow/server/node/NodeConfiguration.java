@@ -1,11 +1,11 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.core.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.embeddings.ModelSettings;
-import dev.hedgerow.service.UseCases.Quotas;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.PrivateFolders;
-import dev.hedgerow.service.AccessTokens;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
@@ -13,7 +14,6 @@ import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.Queries;
-import dev.hedgerow.service.StorageUseCases;
 import dev.hedgerow.store.Store;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

@@ -2,6 +2,8 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.cluster.ClusterRecovery;
 import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
@@ -10,7 +12,6 @@ import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.PrivateFolders;
-import dev.hedgerow.service.AccessTokens;
 import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.LostCommits;

@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;

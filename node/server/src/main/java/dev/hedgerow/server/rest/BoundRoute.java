@@ -3,10 +3,10 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.RequestFormat;
 import dev.hedgerow.api.RequestFormat.Location;
 import dev.hedgerow.api.RequestFormat.Part;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.server.http.HttpCall;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Parameters;
-import dev.hedgerow.server.route.Route;
 import java.util.Optional;
 
 /** A route with what it takes to create its request record from a call. */

@@ -3,6 +3,13 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Form;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Quotas;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -10,16 +17,8 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.HttpCall;
 import dev.hedgerow.server.http.limit.Quota;
 import dev.hedgerow.server.http.limit.Reservation;
-import dev.hedgerow.server.route.Call;
-import dev.hedgerow.server.route.Form;
-import dev.hedgerow.server.route.Reply;
-import dev.hedgerow.server.route.Route;
 import dev.hedgerow.server.session.BrowserSessions;
-import dev.hedgerow.service.Principal;
-import dev.hedgerow.service.UseCases;
-import dev.hedgerow.service.UseCases.Quotas;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,25 +35,20 @@ import java.util.function.BooleanSupplier;
  */
 public final class RestContext {
 
-    private record Started(UseCases useCases, Map<Endpoint<?, ?>, BoundRoute> routes) {}
+    private record Started(Core core, Map<Endpoint<?, ?>, BoundRoute> routes) {}
 
     private final AtomicReference<Optional<Started>> started =
             new AtomicReference<>(Optional.empty());
-    private final Environment environment;
-    private final Path uploads;
+
     private final BrowserSessions sessions;
     private final Quota tenants;
     private final Quota tokens;
 
     /**
      * @param bodyMemory for the bodies of all requests
-     * @param uploads a folder in the data folder for received files, which is empty when the node
-     *     starts
      */
-    public RestContext(Environment environment, Quotas quotas, long bodyMemory, Path uploads) {
-        this.environment = environment;
-        this.uploads = uploads;
-        this.sessions = new BrowserSessions(environment, () -> useCases().accessTokens());
+    public RestContext(Environment environment, Quotas quotas, long bodyMemory) {
+        this.sessions = new BrowserSessions(environment, () -> core().accessTokens());
         this.tenants = quota("the tenant", quotas.tenant(), bodyMemory);
         this.tokens = quota("the token", quotas.token(), bodyMemory);
     }
@@ -77,15 +71,15 @@ public final class RestContext {
      *
      * @param id of the cluster, or of a node that runs alone
      */
-    public void open(UseCases useCases, String id) {
+    public void open(Core core, List<Route> all, String id) {
         var routes = new HashMap<Endpoint<?, ?>, BoundRoute>();
-        for (Route route : NodeRoutes.of(useCases, uploads, environment)) {
+        for (Route route : all) {
             BoundRoute other = routes.put(route.endpoint(), new BoundRoute(route));
             assert other == null : route.endpoint() + " has two routes";
         }
         assert routes.keySet().equals(Set.copyOf(endpoints())) : "an endpoint has no route";
         sessions.open(id);
-        started.set(Optional.of(new Started(useCases, routes)));
+        started.set(Optional.of(new Started(core, routes)));
     }
 
     /** The sessions of the console. */
@@ -98,8 +92,8 @@ public final class RestContext {
         return started.get().isPresent();
     }
 
-    public UseCases useCases() {
-        return started().useCases();
+    public Core core() {
+        return started().core();
     }
 
     private Started started() {
@@ -121,8 +115,8 @@ public final class RestContext {
             Principal caller =
                     admitted(call, authenticated(secret(call), route.admitsLimitedTokens()));
             route.right()
-                    .ifPresent(
-                            right -> useCases().checkRight(caller, right.level(), right.action()));
+                    .ifPresent(right ->
+                            core().authorizer().check(caller, right.level(), right.action()));
             principal = Optional.of(caller);
         }
         return route.handler()
@@ -179,7 +173,7 @@ public final class RestContext {
     }
 
     private Principal authenticated(String secret, boolean mayBeLimited) {
-        var holders = useCases().accessTokens();
+        var holders = core().accessTokens();
         return mayBeLimited ? holders.anyCaller(secret) : holders.caller(secret);
     }
 

@@ -1,6 +1,6 @@
 /**
- * REST as the OpenAPI document describes it. Each resource has a class of routes. Classes named
- * {@code …Views} create the JSON.
+ * Authenticates the calls of REST, binds their records, and passes them to the routes of the
+ * features.
  */
 @NullMarked
 package dev.hedgerow.server.rest;

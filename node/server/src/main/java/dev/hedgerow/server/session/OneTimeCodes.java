@@ -1,9 +1,9 @@
 package dev.hedgerow.server.session;
 
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.service.Principal;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package dev.hedgerow.server.status;
 
 import dev.hedgerow.console.ConsoleFiles;
 import dev.hedgerow.console.ConsoleFiles.ConsoleFile;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.http.HttpCall;
-import dev.hedgerow.server.route.Reply;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,5 @@
 openapi: 3.1.0
-# Generated from node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
+# Generated from features/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
 info:
   title: Hedgerow
   version: "1"

@@ -2,15 +2,15 @@ package dev.hedgerow.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.core.EventSink;
+import dev.hedgerow.core.Form;
+import dev.hedgerow.core.LineSink;
+import dev.hedgerow.core.Reply;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.server.http.limit.Limits;
-import dev.hedgerow.server.route.EventSink;
-import dev.hedgerow.server.route.Form;
-import dev.hedgerow.server.route.LineSink;
-import dev.hedgerow.server.route.Reply;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.core.Quotas;
 import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.server.http.limit.Limits;
-import dev.hedgerow.service.UseCases.Quotas;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -83,7 +83,7 @@ class AccessTest {
 
     @Test
     void emptyListsOfAnAccessKeyAllowNothing() {
-        var keys = server.node().useCases().tableKeys();
+        var keys = server.node().features().tables().keys();
         var noTable = Map.of("name", "a", "tables", List.of(), "actions", List.of("admin"));
         var noAction = Map.of("name", "a", "actions", List.of());
         for (Map<String, ?> requested : List.of(noTable, noAction)) {

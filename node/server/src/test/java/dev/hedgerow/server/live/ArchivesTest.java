@@ -9,7 +9,10 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.archives.Archives;
+import dev.hedgerow.archives.CellBackup;
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SeaweedFs;
@@ -20,9 +23,6 @@ import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.RestoredDataFolder;
-import dev.hedgerow.service.TransferUseCases;
-import dev.hedgerow.service.UseCases;
-import dev.hedgerow.service.archive.CellBackup;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.IOException;
 import java.net.URI;
@@ -291,7 +291,7 @@ final class ArchivesTest {
                         seen.addAll(now);
                         return !now.isEmpty() && !now.contains(seen.first());
                     });
-            CellLink link = server.node().useCases().fleet().link();
+            CellLink link = server.node().core().locator().link();
             assertThat(CellBackup.covers(link, 0, Instant.EPOCH)).isTrue();
             assertThat(
                             CellBackup.covers(
@@ -302,7 +302,7 @@ final class ArchivesTest {
             assertThat(server.gauge("hedgerow.backup.age.seconds")).isStrictlyBetween(0.0, 300.0);
         }
         List<String> flags = List.of("--archive-location", folder.resolve("archive").toString());
-        TransferUseCases.fetch(
+        Archives.fetch(
                 ConfigurationReader.read(flags, Map.of()).egress().archive(),
                 "control",
                 Optional.empty(),
@@ -333,8 +333,8 @@ final class ArchivesTest {
     void dumpAcrossAHibernationFails() throws IOException {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
-            UseCases all = server.node().useCases();
-            var dump = all.graphs().dump(all.accessTokens().caller(server.token()), "shop");
+            Core all = server.node().core();
+            var dump = all.catalog().dump(all.accessTokens().caller(server.token()), "shop");
             assertThatThrownBy(() ->
                             dump.accept(_ -> {
                                 hibernate(server);
@@ -365,7 +365,7 @@ final class ArchivesTest {
                 Path data = folder.resolve("east/data");
                 DurableFiles.delete(data);
 
-                TransferUseCases.fetch(
+                Archives.fetch(
                         ConfigurationReader.read(flags, Map.of()).egress().archive(),
                         "east",
                         Optional.empty(),

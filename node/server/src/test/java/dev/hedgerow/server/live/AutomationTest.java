@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.standardwebhooks.Webhook;
 import com.sun.net.httpserver.HttpServer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.RowUseCases;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
-import dev.hedgerow.service.RowUseCases;
-import dev.hedgerow.service.UseCases;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -325,7 +325,7 @@ final class AutomationTest {
                         return super.read(into, offset, length);
                     }
                 };
-        UseCases useCases = server.node().useCases();
+        Core core = server.node().core();
         var load =
                 new RowUseCases.Load(
                         "main",
@@ -336,11 +336,7 @@ final class AutomationTest {
                         LoadRequest.Mode.MERGE);
 
         assertThatThrownBy(() ->
-                        useCases.rows()
-                                .load(
-                                        useCases.accessTokens().caller(server.token()),
-                                        "towns",
-                                        load))
+                        core.rows().load(core.accessTokens().caller(server.token()), "towns", load))
                 .hasMessageContaining("was cancelled");
 
         assertThat(lastOperation().get("state").asString()).isEqualTo("cancelled");
@@ -376,11 +372,11 @@ final class AutomationTest {
                         return super.read(into, offset, length);
                     }
                 };
-        UseCases useCases = server.node().useCases();
+        Core core = server.node().core();
         assertThatThrownBy(() ->
-                        useCases.graphs()
+                        core.catalog()
                                 .loadDump(
-                                        useCases.accessTokens().caller(server.token()),
+                                        core.accessTokens().caller(server.token()),
                                         "loaded",
                                         dump,
                                         Optional.empty()))

@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.packstream.PackStreamWriter;
+import dev.hedgerow.core.Quotas;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.server.http.limit.Limits;
-import dev.hedgerow.service.UseCases.Quotas;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

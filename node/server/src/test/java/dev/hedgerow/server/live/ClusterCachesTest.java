@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.harness.Eventually;
-import dev.hedgerow.service.TableKeys;
+import dev.hedgerow.tables.TableKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,13 +52,15 @@ final class ClusterCachesTest {
 
     /** What the DynamoDB port does with a request that this key has signed. */
     private static String withKey(LiveServer server, String id) {
-        TableKeys keys = server.node().useCases().tableKeys();
+        TableKeys keys = server.node().features().tables().keys();
         Optional<TableKeys.Secret> found = keys.find(id);
         if (found.isEmpty()) {
             return "unknown";
         }
         ApiResponse answer =
                 server.node()
+                        .features()
+                        .tables()
                         .tables()
                         .answer(
                                 "ListTables",

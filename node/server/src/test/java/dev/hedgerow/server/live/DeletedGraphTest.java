@@ -2,6 +2,8 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.core.Quotas;
+import dev.hedgerow.database.host.GraphDeletion;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.kernel.Environment;
@@ -13,8 +15,6 @@ import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.http.limit.Limits;
-import dev.hedgerow.service.UseCases.Quotas;
-import dev.hedgerow.service.retention.GraphDeletion;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;

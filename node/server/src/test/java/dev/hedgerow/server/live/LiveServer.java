@@ -5,6 +5,7 @@ import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.cluster.ClusterSetup;
+import dev.hedgerow.core.Quotas;
 import dev.hedgerow.embeddings.ModelSettings;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.bolt.BoltEndpoint;
@@ -27,7 +28,6 @@ import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
-import dev.hedgerow.service.UseCases.Quotas;
 import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -111,7 +111,7 @@ final class LiveServer implements AutoCloseable {
     /** A node that joins the cluster of another one. */
     static LiveServer joining(Path folder, LiveServer member) throws IOException {
         String token = member.post("/v1/cluster/tokens", Map.of()).text("token");
-        if (!member.node.useCases().accessTokens().areHere()) {
+        if (!member.node.core().accessTokens().areHere()) {
             Files.writeString(
                     Files.createDirectories(folder.resolve("data")).resolve("token"), member.token);
         }
@@ -242,8 +242,7 @@ final class LiveServer implements AutoCloseable {
                         flagged.egress());
         var files = new NodeFiles(data, folder.resolve("home"));
         bodyMemory = limits.bodies().memoryMax();
-        restContext =
-                new RestContext(environment, quotas, limits.bodies().memoryMax(), files.uploads());
+        restContext = new RestContext(environment, quotas, limits.bodies().memoryMax());
         sessions = restContext.sessions();
         var version = new Version("1", "25", "s", environment.clock().instant());
         var status =
@@ -286,9 +285,9 @@ final class LiveServer implements AutoCloseable {
             node = Node.start(configuration, "127.0.0.1:" + httpServer.port(), environment);
             tls.ifPresent(certificate -> certificate.start(node, meters));
             node.measure(meters, data, environment);
-            gateway.open(node.useCases().fleet(), node.cellClient(), meters);
-            restContext.open(node.useCases(), node.id());
-            files.token(node.useCases().accessTokens());
+            gateway.open(node.core().locator(), node.cellClient(), meters);
+            restContext.open(node.core(), node.routes(), node.id());
+            files.token(node.core().accessTokens());
             token = Files.readString(files.tokenFile()).strip();
         } catch (RuntimeException | Error e) {
             httpServer.close();

@@ -9,16 +9,19 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.Task;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.node.RestoredDataFolder;
-import dev.hedgerow.service.move.GraphCargo;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -113,7 +116,10 @@ final class MovesTest {
         }
         fleet.stop("east");
         var created = CommitTimestamp.parse(made.text("commit")).orElseThrow();
-        List<KeyRange> scope = GraphCargo.extentOf(made.text("id")).ranges();
+        var id = new GraphId(made.text("id"));
+        var scope = new ArrayList<>(control.node().core().engine().parts().keys(id));
+        scope.addAll(
+                List.of(Graphs.keys(id), Operations.queue(Target.shared("graph", id.value()))));
         try (Store east = Stores.open(folder.resolve("east/data/store"), Environment.system());
                 var now = east.snapshot()) {
             assertThat(now.stream(KeyRange.ALL))

@@ -9,7 +9,7 @@ import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.service.source.SourceStore;
+import dev.hedgerow.sources.SourceStore;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -232,7 +232,7 @@ class PostgresSourceTest {
                         store.snapshot(
                                 CommitTimestamp.parse(commit.get("commit").asString())
                                         .orElseThrow())) {
-            position = SourceStore.CHECKPOINT.require(crash, id).position();
+            position = SourceStore.CHECKPOINT.find(crash, id).orElseThrow().position();
         }
         sql("UPDATE items SET n = 3");
         server = node();
@@ -264,7 +264,7 @@ class PostgresSourceTest {
                 .containsExactly("t");
         assertThat(paused.warnings()).contains("behind the source", "it is paused");
         assertThat(paused.rows(ALL)).containsExactly("1|1");
-        paused.await(() -> server.node().useCases().sources().totals().retainedBytes() > 0, true);
+        paused.await(() -> server.node().features().sources().totals().retainedBytes() > 0, true);
 
         paused.act("resume").awaitRows(ALL, "1|2");
         assertThat(paused.commits("snapshot")).hasSize(1);

@@ -6,8 +6,8 @@ import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.RestoredDataFolder;
-import dev.hedgerow.service.TableKeys;
-import dev.hedgerow.service.TableKeys.TableKey;
+import dev.hedgerow.tables.TableKeys;
+import dev.hedgerow.tables.TableKeys.TableKey;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -67,7 +67,7 @@ class TablesTest {
     }
 
     private static Optional<TableKey> found(String id) {
-        return server.node().useCases().tableKeys().find(id).map(TableKeys.Secret::key);
+        return server.node().features().tables().keys().find(id).map(TableKeys.Secret::key);
     }
 
     @Test
@@ -144,7 +144,7 @@ class TablesTest {
     @Test
     void secretIsNeitherPrintedNorLogged() {
         var made = server.post("/v1/keys", Map.of("name", "quiet"));
-        var secret = server.node().useCases().tableKeys().find(made.text("id")).orElseThrow();
+        var secret = server.node().features().tables().keys().find(made.text("id")).orElseThrow();
         assertThat(secret.toString()).doesNotContain(secret.secret());
     }
 
@@ -301,7 +301,7 @@ class TablesTest {
             var get = Map.of("TableName", "kept", "Key", Map.of("id", Map.of("S", "a")));
             var found = restored.post("/v1/tables/GetItem", get);
             assertThat(found.json().at("/Item/size/N").asString()).isEqualTo("7");
-            assertThat(restored.node().useCases().tableKeys().find(key.id()))
+            assertThat(restored.node().features().tables().keys().find(key.id()))
                     .map(TableKeys.Secret::key)
                     .contains(key);
         }
@@ -316,8 +316,8 @@ class TablesTest {
                                 "127.0.0.1",
                                 new NodeConfiguration.DynamoDb(0, true),
                                 Optional.empty()),
-                        server.node().tables(),
-                        server.node().useCases().tableKeys(),
+                        server.node().features().tables().tables(),
+                        server.node().features().tables().keys(),
                         server.environment(),
                         meters)) {
             assertThat(port.unsigned()).isTrue();
@@ -342,8 +342,8 @@ class TablesTest {
                                 "127.0.0.1",
                                 new NodeConfiguration.DynamoDb(0, false),
                                 Optional.empty()),
-                        server.node().tables(),
-                        server.node().useCases().tableKeys(),
+                        server.node().features().tables().tables(),
+                        server.node().features().tables().keys(),
                         server.environment(),
                         new SimpleMeterRegistry())) {
             assertThat(ask(port, "ListTables")).contains("MissingAuthenticationTokenException");

@@ -125,8 +125,8 @@ final class TlsTest {
         try (var port =
                         DynamoDbEndpoint.open(
                                 settings,
-                                server.node().tables(),
-                                server.node().useCases().tableKeys(),
+                                server.node().features().tables().tables(),
+                                server.node().features().tables().keys(),
                                 server.environment(),
                                 new SimpleMeterRegistry());
                 var http = HttpClient.newBuilder().sslContext(trusting()).build()) {

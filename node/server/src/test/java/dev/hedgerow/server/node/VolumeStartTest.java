@@ -2,6 +2,7 @@ package dev.hedgerow.server.node;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.machines.Disk;

@@ -38,7 +38,7 @@ final class GeneratedFilesTest {
         }
         GeneratedFile.assertCurrent(
                 "clients/cli/src/main/resources/dev/hedgerow/cli/session/arguments.properties",
-                "# Generated from the Javadoc of node/api by GeneratedFilesTest.\n"
+                "# Generated from the Javadoc of features/api by GeneratedFilesTest.\n"
                         + String.join("", lines));
     }
 

@@ -14,7 +14,7 @@ import dev.hedgerow.api.RequestFormat.Location;
 import dev.hedgerow.api.RequestFormat.Part;
 import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.server.rest.view.ImportProposal;
+import dev.hedgerow.reviews.ImportProposal;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,7 +95,7 @@ final class OpenapiDocument {
     private static String frame() {
         return """
         openapi: 3.1.0
-        # Generated from node/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
+        # Generated from features/api: ./hedgerow test server GeneratedFilesTest -Dgenerate
         info:
           title: Hedgerow
           version: "1"

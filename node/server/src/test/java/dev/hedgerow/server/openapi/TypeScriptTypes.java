@@ -12,7 +12,7 @@ final class TypeScriptTypes {
         var text =
                 new StringBuilder(
                         """
-                        // Generated from openapi.yaml by GeneratedFilesTest. Change the records in node/api instead.
+                        // Generated from openapi.yaml by GeneratedFilesTest. Change the records in features/api instead.
 
                         export type Json = null | boolean | number | string | Json[] | { [name: string]: Json };
                         """);

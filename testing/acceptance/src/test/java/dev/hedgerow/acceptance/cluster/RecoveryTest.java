@@ -110,7 +110,7 @@ class RecoveryTest {
             String[] recover = {
                 "cluster", "recover", survivor.data().toString(), "--data", rescued.toString()
             };
-            assertThat(command().run(Map.of(), recover).err()).contains("stop that node first");
+            assertThat(command().run(Map.of(), recover).err()).contains("stop that one first");
             survivor.kill();
             PackagedCommand.Result recovered = command().run(Map.of(), recover);
             assertThat(recovered.out())

@@ -1,0 +1,141 @@
+package dev.hedgerow.database;
+
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Placements;
+import dev.hedgerow.cypher.CsvSource;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.GraphParts;
+import dev.hedgerow.database.host.Identity;
+import dev.hedgerow.fleet.LocalVolumes;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.PrivateFolders;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Stores;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+
+/** Opens a data directory for a program. Its layout is that of a node, which can serve it later. */
+final class DataDirectory {
+    private static final Placements.Limits GRAPHS = new Placements.Limits(10_000, 10_000, 100);
+
+    /** Held, because the log manager forgets the level of a logger that nobody refers to. */
+    private static final List<Logger> LOGGERS =
+            List.of(Logger.getLogger("dev.hedgerow"), Logger.getLogger("org.apache.lucene"));
+
+    private static boolean isPrepared;
+
+    private DataDirectory() {}
+
+    /** What is open. The lock is released last. */
+    record Opened(FolderLock lock, Engine engine) {}
+
+    static Opened open(Path data, DatabaseOptions options) {
+        if (PrivateFolders.isEmpty(data)) {
+            var _ = PrivateFolders.make(data);
+        } else if (Stream.of("lock", "store").map(data::resolve).noneMatch(Files::exists)) {
+            throw refused(
+                    data, "has other files, and no database: choose a new or empty directory");
+        }
+        FolderLock lock = FolderLock.take(data);
+        Store store = null;
+        try {
+            requireStandalone(data);
+            prepare(data);
+            var _ = PrivateFolders.make(data.resolve("store"));
+            store = Stores.open(data.resolve("store"), options.environment());
+            return new Opened(lock, start(data, store, options));
+        } catch (RuntimeException | Error e) {
+            if (store != null) {
+                store.close();
+            }
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static void requireStandalone(Path data) {
+        if (Files.exists(data.resolve("restored"))) {
+            throw refused(data, "was restored from a backup: start 'hedgerow up' on it once");
+        }
+        if (!DurableFiles.names(data.resolve("volumes")).isEmpty()
+                && DurableFiles.names(data.resolve("store")).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "The directory %s is empty, but the database had data: restore a backup"
+                            .formatted(data.resolve("store")));
+        }
+    }
+
+    /**
+     * Once for the process: the native library, and no output that the program has not asked for.
+     */
+    private static synchronized void prepare(Path data) {
+        if (!isPrepared) {
+            LOGGERS.stream()
+                    .filter(each -> each.getLevel() == null)
+                    .forEach(each -> each.setLevel(Level.OFF));
+            Stores.loadLibrary(data.resolve("libraries"));
+            isPrepared = true;
+        }
+    }
+
+    private static Engine start(Path data, Store store, DatabaseOptions options) {
+        Environment environment = options.environment();
+        Cells cells =
+                Cells.open(
+                        store,
+                        (_, _, _, _, _) -> {
+                            throw refused(data, "has no connection to other cells");
+                        },
+                        GRAPHS,
+                        environment);
+        if (cells.link().topology().isDistributed() || !cells.link().isControl()) {
+            throw refused(data, "is a cell of a fleet: connect to its server");
+        }
+        // without the record, an erasure would not know what a server has kept
+        if (store.transact(GraphParts::recorded).isEmpty()
+                && Files.exists(data.resolve("identity"))
+                && Files.exists(data.resolve("token"))) {
+            throw refused(data, "is from an older server: start 'hedgerow up' on it once");
+        }
+        Identity identity = Identity.next(data, store, environment, _ -> false);
+        // the node's own folder, so that an erasure by either reaches the files of both
+        try (var volumes = new LocalVolumes(data.resolve("volumes"))) {
+            volumes.create(identity.volume());
+        }
+        Path files = data.resolve("volumes").resolve(identity.volume().value());
+        Path uploads = data.resolve("uploads");
+        DurableFiles.delete(uploads);
+        var _ = PrivateFolders.make(uploads);
+        var settings =
+                new Queries.Settings(
+                        options.graphBytes(),
+                        Optional.of(files.resolve("snapshots")),
+                        // one account can use half
+                        2 * Math.min(options.workingBytes(), Long.MAX_VALUE / 4),
+                        options.threads(),
+                        Duration.ofSeconds(1),
+                        CsvSource.NONE,
+                        options.models());
+        var engine = new Engine(store, cells, uploads, settings, environment);
+        engine.parts().install(List.of());
+        engine.start(identity, List.of(), 2);
+        return engine;
+    }
+
+    private static HedgerowException refused(Path data, String reason) {
+        return HedgerowException.of(
+                Failure.WRONG_STATE, "The directory %s %s".formatted(data, reason));
+    }
+}

@@ -1,0 +1,267 @@
+package dev.hedgerow.database;
+
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.CompactGraph;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.GraphPattern;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * A graph database in a directory, in this process. It owns the store, the queries and the
+ * background work. A commit is on the disk when its call returns. Thread-safe.
+ *
+ * {@snippet :
+ * try (Database db = Database.open(Path.of("data"))) {
+ *     Session shop = db.createGraph("shop");
+ *     shop.run("CREATE (:Customer {id: $id})", Map.of("id", 7));
+ *     long id = shop.run("MATCH (c:Customer) RETURN c.id AS id").single().integer("id");
+ * }
+ * }
+ *
+ * <p>All failures are a {@link HedgerowException}, whose {@link HedgerowException#failure failure}
+ * is one of a closed list. After {@link #close}, that is SHUTTING_DOWN.
+ */
+public final class Database implements AutoCloseable {
+    private static final int PAGE = 1_000;
+
+    private final Engine engine;
+    private final Program program;
+    private final Optional<FolderLock> lock;
+    private final ReentrantLock closing = new ReentrantLock();
+    private boolean isClosed;
+
+    private Database(Engine engine, DatabaseOptions options, Optional<FolderLock> lock) {
+        this.engine = engine;
+        this.program = new Program(engine, options);
+        this.lock = lock;
+    }
+
+    /** {@link #open(Path, DatabaseOptions)} with the default options. */
+    public static Database open(Path directory) {
+        return open(directory, DatabaseOptions.DEFAULT);
+    }
+
+    /**
+     * Opens a database, and creates it if the directory is new or empty. After a crash it has all
+     * acknowledged commits, without a repair. {@code hedgerow up --data} can serve the directory
+     * while no program has it open.
+     *
+     * @throws HedgerowException LOCKED if it is open, in this process or another; WRONG_STATE for a
+     *     directory with other files, or that of a cluster or fleet; CORRUPT; INPUT_OUTPUT
+     */
+    public static Database open(Path directory, DatabaseOptions options) {
+        var opened = DataDirectory.open(directory.toAbsolutePath().normalize(), options);
+        return new Database(opened.engine(), options, Optional.of(opened.lock()));
+    }
+
+    /**
+     * For a server: a database on a store that is open already, and closes with it. The server
+     * starts the {@link #engine} when it has added its features.
+     *
+     * @param uploads for the temporary files of large loads
+     */
+    public static Database on(
+            Store store,
+            Cells cells,
+            Path uploads,
+            Queries.Settings queries,
+            Environment environment) {
+        return new Database(
+                new Engine(store, cells, uploads, queries, environment),
+                DatabaseOptions.DEFAULT,
+                Optional.empty());
+    }
+
+    /** For a server: the components, which it calls with the rights of its own callers. */
+    public Engine engine() {
+        return engine;
+    }
+
+    /**
+     * Creates an open graph, which takes any labels and properties, and returns a session on its
+     * branch main.
+     *
+     * @throws HedgerowException ALREADY_EXISTS; INVALID_REQUEST for a name that is not allowed
+     */
+    public Session createGraph(String name) {
+        return createGraph(name, Schemas.OPEN);
+    }
+
+    /**
+     * Creates a typed graph, and returns a session on its branch main.
+     *
+     * @param schema in the schema language: {@code node Town { code: String @key }}
+     * @throws HedgerowException ALREADY_EXISTS; SCHEMA_INVALID
+     */
+    public Session createGraph(String name, String schema) {
+        return program.call(() ->
+                new Session(
+                        program,
+                        engine.graphs().open(program.createGraph(name, schema)),
+                        ViewAddress.MAIN));
+    }
+
+    /**
+     * A session on a branch or on a state of the past.
+     *
+     * @param address {@code shop} for main, {@code shop@trial} for a branch or tag, {@code
+     *     shop@co_…} for a commit, or {@code shop@2026-01-31T12:00:00Z} for main at a time
+     * @throws HedgerowException GRAPH_NOT_FOUND; BRANCH_NOT_FOUND; HISTORY_GONE
+     */
+    public Session session(String address) {
+        return program.call(() -> {
+            var parsed = ViewAddress.OfGraph.parse(address);
+            Graph graph = program.graph(parsed.graph());
+            ViewAddress at = engine.past(graph, parsed.view());
+            try (var _ = graph.view(at)) {
+                return new Session(program, graph, at);
+            }
+        });
+    }
+
+    /** The names of the graphs, in their order. */
+    public List<String> graphs() {
+        return program.call(() ->
+                new GraphPattern("*")
+                        .scan(engine.graphs(), Access.OPERATOR, Optional.empty(), PAGE)
+                        .map(CatalogEntry::name)
+                        .toList());
+    }
+
+    /**
+     * Deletes a graph. Its name is free at once, and it can be {@linkplain #undeleteGraph
+     * undeleted} for seven days.
+     *
+     * @throws HedgerowException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
+     */
+    public void deleteGraph(String name) {
+        var _ =
+                program.call(() -> {
+                    CatalogEntry graph = program.graph(name).entry();
+                    return program.await(
+                            program.changeCatalog((tx, change) ->
+                                    engine.deletion().delete(tx, change, graph, program.origin())));
+                });
+    }
+
+    /**
+     * Brings a deleted graph back with its branches and history, and returns a session on main.
+     *
+     * @param nameOrId the id is needed if several deleted graphs had the name
+     * @throws HedgerowException GRAPH_NOT_FOUND; ALREADY_EXISTS if another graph has its name
+     */
+    public Session undeleteGraph(String nameOrId) {
+        return session(
+                program.call(() ->
+                        program.changeCatalog((tx, change) -> {
+                            CatalogEntry graph = deleted(tx, nameOrId);
+                            engine.deletion().undelete(tx, change, graph, graph.name());
+                            return graph.id().value();
+                        })));
+    }
+
+    private CatalogEntry deleted(Transaction tx, String nameOrId) {
+        return engine.deletion()
+                .find(tx.snapshot(), Access.OPERATOR, _ -> true, nameOrId)
+                .orElseThrow(() -> Program.missing(nameOrId));
+    }
+
+    /**
+     * Removes the versions of a graph that no branch, tag or retention keeps, and rewrites its
+     * files.
+     *
+     * @throws HedgerowException GRAPH_NOT_FOUND
+     */
+    public void compactGraph(String name) {
+        var _ =
+                program.call(() ->
+                        program.await(
+                                engine.operations()
+                                        .enqueue(
+                                                engine.compaction(),
+                                                new CompactGraph.Request(
+                                                        program.graph(name).id().value()),
+                                                program.origin())));
+    }
+
+    /**
+     * Erases a graph from all files, for ever. An erasure that a crash or {@link #close} interrupts
+     * continues at the next start.
+     *
+     * @param nameOrId a name means a deleted graph only if no graph has it now
+     * @throws HedgerowException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
+     */
+    public ErasureReport eraseGraph(String nameOrId) {
+        return program.call(() -> {
+            Optional<CatalogEntry> live = program.find(nameOrId).map(Graph::entry);
+            return report(
+                    program.changeCatalog((tx, change) ->
+                            engine.deletion()
+                                    .purge(
+                                            tx,
+                                            change,
+                                            live.orElseGet(() -> deleted(tx, nameOrId)),
+                                            program.origin())));
+        });
+    }
+
+    /**
+     * Erases a node with its edges from every commit of every branch, and from all files.
+     *
+     * @param node {@code NodeKey.of("Person", "ann")}; in an open graph {@code NodeKey.of("Node",
+     *     elementId)}
+     * @throws HedgerowException as {@link #eraseGraph}; ENTITY_NOT_FOUND
+     */
+    public ErasureReport eraseNode(String graph, EntityKey.NodeKey node) {
+        return program.call(() -> {
+            CatalogEntry entry = program.graph(graph).entry();
+            String id = new Ids(engine.environment()).body();
+            return report(
+                    engine.store()
+                            .transact(tx ->
+                                    engine.erase().start(tx, entry, node, id, program.origin())));
+        });
+    }
+
+    private ErasureReport report(OperationId erasure) {
+        return Operations.output(program.await(erasure), ErasureReport.class).orElseThrow();
+    }
+
+    /**
+     * Cancels running statements, rolls open transactions back, and releases the directory.
+     * Background work continues at the next start. A further call does nothing.
+     */
+    @Override
+    public void close() {
+        closing.lock();
+        try {
+            if (!isClosed) {
+                isClosed = true;
+                program.close();
+                engine.stop();
+                engine.queries().search().close();
+                engine.store().close();
+            }
+        } finally {
+            lock.ifPresent(FolderLock::close);
+            closing.unlock();
+        }
+    }
+}

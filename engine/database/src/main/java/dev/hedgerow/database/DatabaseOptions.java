@@ -1,0 +1,102 @@
+package dev.hedgerow.database;
+
+import dev.hedgerow.embeddings.Models;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+
+/**
+ * The settings of an embedded {@link Database}. Start with {@link #DEFAULT}.
+ *
+ * @param graphBytes the heap for the columns and search indexes of graphs. Graphs that need more
+ *     are mapped from files.
+ * @param workingBytes the heap for the rows that running statements sort, group and return; at
+ *     least 1 MiB
+ * @param threads how many statements compute at the same time; further ones take turns
+ * @param timeout of a statement, with its waits for locks; from a millisecond to a day
+ * @param actor the name in the history of the commits
+ * @param models compute vectors for {@code @embed}. The program closes them after the database.
+ * @param environment the clock, threads and randomness
+ */
+public record DatabaseOptions(
+        long graphBytes,
+        long workingBytes,
+        int threads,
+        Duration timeout,
+        String actor,
+        Models models,
+        Environment environment) {
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+    private static final int ACTOR_MAX = 64;
+
+    /**
+     * A quarter of the maximum heap for graphs, an eighth for statements, a thread for each CPU, a
+     * day for a statement, the actor {@code embedded}, and no models.
+     */
+    public static final DatabaseOptions DEFAULT =
+            new DatabaseOptions(
+                    Runtime.getRuntime().maxMemory() / 4,
+                    Runtime.getRuntime().maxMemory() / 8,
+                    Runtime.getRuntime().availableProcessors(),
+                    TIMEOUT_MAX,
+                    "embedded",
+                    Models.NONE,
+                    Environment.system());
+
+    /**
+     * @throws HedgerowException INVALID_CONFIGURATION for a value outside of its range
+     */
+    public DatabaseOptions {
+        require(graphBytes > 0, "graphBytes must be positive");
+        require(workingBytes >= 1 << 20, "workingBytes must be at least 1 MiB");
+        require(threads > 0, "threads must be positive");
+        require(
+                timeout.compareTo(Duration.ofMillis(1)) >= 0 && timeout.compareTo(TIMEOUT_MAX) <= 0,
+                "timeout must be between a millisecond and a day");
+        require(
+                !actor.isBlank() && actor.length() <= ACTOR_MAX,
+                "actor must have 1 to %d characters".formatted(ACTOR_MAX));
+    }
+
+    private static void require(boolean holds, String rule) {
+        if (!holds) {
+            throw HedgerowException.of(Failure.INVALID_CONFIGURATION, "The option " + rule);
+        }
+    }
+
+    public DatabaseOptions withGraphBytes(long graphBytes) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+
+    public DatabaseOptions withWorkingBytes(long workingBytes) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+
+    public DatabaseOptions withThreads(int threads) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+
+    public DatabaseOptions withTimeout(Duration timeout) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+
+    public DatabaseOptions withActor(String actor) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+
+    public DatabaseOptions withModels(Models models) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+
+    public DatabaseOptions withEnvironment(Environment environment) {
+        return new DatabaseOptions(
+                graphBytes, workingBytes, threads, timeout, actor, models, environment);
+    }
+}

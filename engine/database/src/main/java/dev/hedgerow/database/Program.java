@@ -1,0 +1,214 @@
+package dev.hedgerow.database;
+
+import dev.hedgerow.cells.CatalogChanges;
+import dev.hedgerow.cells.Intent;
+import dev.hedgerow.cells.Requirements;
+import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.Commands;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.State;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * The program that embeds a database, as its only caller. It may do everything until the database
+ * closes. Thread-safe.
+ */
+final class Program implements Access {
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofSeconds(1);
+
+    private final Engine engine;
+    private final DatabaseOptions options;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition idle = lock.newCondition();
+    private int calls;
+    private volatile boolean isClosed;
+
+    Program(Engine engine, DatabaseOptions options) {
+        this.engine = engine;
+        this.options = options;
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    Duration timeout() {
+        return options.timeout();
+    }
+
+    /** Runs a call of the API. {@link #close} waits for it. */
+    <T> T call(Supplier<T> work) {
+        count(1);
+        try {
+            requireOpen();
+            return work.get();
+        } finally {
+            count(-1);
+        }
+    }
+
+    private void count(int change) {
+        lock.lock();
+        try {
+            calls += change;
+            idle.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void requireOpen() {
+        if (isClosed) {
+            throw closed();
+        }
+    }
+
+    private static HedgerowException closed() {
+        return HedgerowException.of(
+                Failure.SHUTTING_DOWN, "The database is closed. Open it again.");
+    }
+
+    /** Refuses new calls, cancels the running ones and gives them time to return. */
+    void close() {
+        isClosed = true;
+        engine.endTransactions(closed());
+        Clock clock = engine.environment().clock();
+        Deadline deadline = clock.deadline(CLOSE_WAIT);
+        lock.lock();
+        try {
+            while (calls > 0 && !deadline.passed(clock)) {
+                var _ = clock.await(lock, idle, deadline.left(clock));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Waits for an operation, and fails as it has. */
+    Operation await(OperationId id) {
+        Operation operation = engine.operations().await(id, POLL);
+        while (!operation.state().ended()) {
+            requireOpen();
+            operation = engine.operations().await(id, POLL);
+        }
+        if (operation.state() != State.SUCCEEDED) {
+            throw operation
+                    .fault()
+                    .map(fault -> HedgerowException.of(fault.code(), fault.sentence()))
+                    .orElseGet(() ->
+                            HedgerowException.of(
+                                    Failure.CANCELLED,
+                                    "The operation %s was cancelled".formatted(id)));
+        }
+        return operation;
+    }
+
+    /** One transaction that changes the catalog, and the placements with it. */
+    <T> T changeCatalog(BiFunction<Transaction, CatalogChanges.Change, T> work) {
+        try (var change = engine.cells().catalog().begin()) {
+            return engine.store().transact(tx -> work.apply(tx, change));
+        }
+    }
+
+    GraphId createGraph(String name, String schema) {
+        var request = new Graphs.CreateGraph(OPERATOR, name, schema, "schema", options.actor());
+        return changeCatalog((tx, change) -> {
+            GraphId id = engine.graphs().create(tx, request);
+            change.record(
+                    tx, Intent.create(id, OPERATOR, options.actor(), name, Requirements.NONE));
+            return id;
+        });
+    }
+
+    Optional<Graph> find(String nameOrId) {
+        return GraphId.matches(nameOrId)
+                ? engine.graphs()
+                        .find(new GraphId(nameOrId))
+                        .filter(entry -> entry.tenant().equals(OPERATOR))
+                        .map(engine.graphs()::open)
+                : engine.graphs().find(OPERATOR, nameOrId);
+    }
+
+    Graph graph(String nameOrId) {
+        return find(nameOrId).orElseThrow(() -> missing(nameOrId));
+    }
+
+    static HedgerowException missing(String graph) {
+        return HedgerowException.of(
+                Failure.GRAPH_NOT_FOUND,
+                "There is no graph '%s'; graphs() lists them".formatted(graph));
+    }
+
+    @Override
+    public Origin origin() {
+        return Origin.of(options.actor(), OPERATOR);
+    }
+
+    @Override
+    public String account() {
+        return "embedded";
+    }
+
+    @Override
+    public Optional<String> commitKey() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void checkRead(Reader reader, GraphId graph) {
+        requireOpen();
+        var _ = engine.graphs().entry(reader, graph);
+    }
+
+    @Override
+    public void checkCommit(GraphId graph, String branch) {
+        requireOpen();
+    }
+
+    @Override
+    public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
+        requireOpen();
+    }
+
+    @Override
+    public boolean exists(String address) {
+        var parsed = ViewAddress.OfGraph.parse(address);
+        return find(parsed.graph())
+                .flatMap(graph -> graph.findBranch(Commands.branch(parsed)))
+                .isPresent();
+    }
+
+    @Override
+    public void create(String address) {
+        var parsed = ViewAddress.OfGraph.parse(address);
+        if (address.contains("@")) {
+            var _ =
+                    graph(parsed.graph())
+                            .createBranch(
+                                    CreateBranch.of(Commands.branch(parsed), options.actor()));
+        } else {
+            var _ = createGraph(address, Schemas.OPEN);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.hedgerow.database;
+
+import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.QueryStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Several statements that see their own changes and become one commit. Closing it without {@link
+ * #commit} rolls it back, and so does a failed statement. One thread uses it at a time.
+ *
+ * <p>A transaction changes either rows, or indexes and constraints.
+ */
+public final class SessionTransaction implements AutoCloseable {
+    private final Program program;
+    private final CheckedTransaction transaction;
+    private boolean hasEnded;
+    private boolean isRunning;
+
+    SessionTransaction(Program program, CheckedTransaction transaction) {
+        this.program = program;
+        this.transaction = transaction;
+    }
+
+    /** {@link #run(String, Map)} without parameters. */
+    public Result run(String cypher) {
+        return run(cypher, Map.of());
+    }
+
+    /**
+     * Runs a statement, and returns all its rows.
+     *
+     * @throws HedgerowException as {@link Session#run(String, Map)}; TRANSACTION_CONFLICT, also for
+     *     a deadlock; LOCKED after a minute's wait for a lock; WRONG_STATE after its end
+     */
+    public Result run(String cypher, Map<String, ? extends @Nullable Object> parameters) {
+        var rows = new ArrayList<Row>();
+        var bytes = new AtomicLong();
+        long max = program.engine().queries().load().share();
+        return stream(
+                        cypher,
+                        parameters,
+                        row -> {
+                            if (bytes.addAndGet(ValueSizes.of(row.values())) > max
+                                    && transaction.committed().isEmpty()) {
+                                throw HedgerowException.of(
+                                        Failure.LIMIT_EXCEEDED,
+                                        "The result exceeds the working memory of %,d MiB. Read it with stream(), or add a LIMIT."
+                                                .formatted(max >> 20));
+                            }
+                            rows.add(row);
+                        })
+                .with(rows);
+    }
+
+    /** See {@link Session#stream}. The consumer cannot use this transaction. */
+    public Result stream(
+            String cypher, Map<String, ? extends @Nullable Object> parameters, Consumer<Row> rows) {
+        return step(() -> {
+            var statement =
+                    transaction.run(cypher, JavaValues.parameters(parameters), program.timeout());
+            QueryStream stream = statement.stream();
+            List<String> columns = stream.columns();
+            QueryStream.Summary summary =
+                    transaction.read(
+                            statement,
+                            page -> page.forEach(values -> rows.accept(new Row(columns, values))));
+            return new Result(
+                    columns,
+                    List.of(),
+                    summary.counters(),
+                    transaction.committed(),
+                    stream.warnings(),
+                    summary.plan());
+        });
+    }
+
+    /**
+     * Makes the changes durable and visible, and ends the transaction.
+     *
+     * @return the commit; empty if no row has changed
+     * @throws HedgerowException TRANSACTION_CONFLICT; ROWS_INVALID; WRONG_STATE after its end
+     */
+    public Optional<CommitTimestamp> commit() {
+        return step(() -> {
+            transaction.commit(program.timeout());
+            end();
+            return transaction.committed();
+        });
+    }
+
+    private <T> T step(Supplier<T> work) {
+        requireIdle();
+        if (hasEnded) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The transaction has ended, by a commit, a failure or close(). Begin another one.");
+        }
+        isRunning = true;
+        try {
+            return program.call(work);
+        } catch (RuntimeException | Error e) {
+            end();
+            throw e;
+        } finally {
+            isRunning = false;
+        }
+    }
+
+    private void requireIdle() {
+        if (isRunning) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "A statement of this transaction is sending its rows. Use it again afterwards.");
+        }
+    }
+
+    private void end() {
+        hasEnded = true;
+        transaction.close();
+    }
+
+    /** Rolls back unless it has committed, and releases all locks. */
+    @Override
+    public void close() {
+        requireIdle();
+        end();
+    }
+}

@@ -1,0 +1,161 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.State;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.schema.Schema;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Operation for {@code CREATE} and {@code DROP} of indexes and constraints. It edits the schema
+ * that the branch has when its turn comes, so concurrent commands queue and none undoes another.
+ */
+public final class ChangeRule implements OperationType<ChangeRule.Request> {
+    private static final Duration WAIT_MAX = Duration.ofMinutes(30);
+
+    private final Graphs graphs;
+    private final Operations operations;
+
+    private final ApplySchema migration;
+
+    public ChangeRule(Graphs graphs, Operations operations, ApplySchema migration) {
+        this.graphs = graphs;
+        this.operations = operations;
+
+        this.migration = migration;
+    }
+
+    /**
+     * The stored request.
+     *
+     * @param created of the branch, to tell it from a later one of that name
+     */
+    public record Request(
+            String graph, String branch, CommitTimestamp created, List<RuleEdit> edits) {}
+
+    /**
+     * Checks that the caller may make edits that change the schema, and returns the branch.
+     *
+     * @param mayWrite false if the request only reads
+     * @throws HedgerowException INVALID_REQUEST; FORBIDDEN; LIMIT_EXCEEDED above the tenant's quota
+     */
+    String authorize(
+            Access access, Graph graph, ViewAddress at, List<RuleEdit> edits, boolean mayWrite) {
+        if (!mayWrite || !(at instanceof ViewAddress.Head(String branch))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    mayWrite
+                            ? "The command changes the schema, but '%s' is not a branch"
+                                    .formatted(at)
+                            : "The command changes the schema, and this request only reads",
+                    Map.of("readOnly", true));
+        }
+        access.checkSchemaChange(
+                graph.id(), branch, edits.stream().anyMatch(edit -> edit.added() != null));
+        return branch;
+    }
+
+    /**
+     * Makes all edits as one commit, or none, and returns when their rules hold.
+     *
+     * @return whether they change the schema
+     * @throws HedgerowException those of {@link #authorize} and {@link RuleEdit#apply};
+     *     DEADLINE_EXCEEDED while the operation continues
+     */
+    boolean apply(Access access, Graph graph, ViewAddress at, List<RuleEdit> edits) {
+        String branch = authorize(access, graph, at, edits, true);
+        OperationId id =
+                operations.enqueue(
+                        this,
+                        new Request(
+                                graph.id().value(), branch, graph.branch(branch).created(), edits),
+                        access.origin());
+        return hasChanged(id, operations.await(id, WAIT_MAX));
+    }
+
+    private static boolean hasChanged(OperationId id, Operation operation) {
+        if (operation.state() == State.SUCCEEDED) {
+            return !Operations.output(operation, ApplySchema.AppliedSchema.class)
+                    .orElseThrow()
+                    .steps()
+                    .isEmpty();
+        }
+        if (!operation.state().ended()) {
+            throw HedgerowException.of(
+                    Failure.DEADLINE_EXCEEDED,
+                    "The rule does not hold yet. Follow it with 'hedgerow operation watch %s'"
+                            .formatted(id));
+        }
+        throw operation
+                .fault()
+                .map(fault ->
+                        fault.code() == Failure.SCHEMA_INVALID
+                                ? RuleEdit.refused(
+                                        fault.context()
+                                                .getOrDefault("detail", "ConstraintCreationFailed"),
+                                        fault.sentence())
+                                : HedgerowException.of(fault.code(), fault.sentence()))
+                .orElseGet(() ->
+                        HedgerowException.of(
+                                Failure.CANCELLED, "The operation %s was cancelled".formatted(id)));
+    }
+
+    @Override
+    public String kind() {
+        return "change-rule";
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    @Override
+    public List<Target> targets(Request request) {
+        return ApplySchema.targets(request.graph());
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        Graph graph = graphs.open(new GraphId(request.graph()));
+        SchemaMigrationResult changed =
+                steps.commit(
+                        UnfinishedChange.CHANGE,
+                        SchemaMigrationResult.class,
+                        tx -> {
+                            // a merge can change the schema meanwhile: the read of the branch makes
+                            // that a conflict
+                            if (graph.findBranch(tx, request.branch())
+                                    .filter(branch -> branch.created().equals(request.created()))
+                                    .isEmpty()) {
+                                throw HedgerowException.of(
+                                        Failure.BRANCH_NOT_FOUND,
+                                        "The branch '%s' was deleted while the command waited; nothing was changed"
+                                                .formatted(request.branch()));
+                            }
+                            Schema current = graph.schema(request.branch());
+                            return graph.changeSchema(
+                                    tx,
+                                    request.branch(),
+                                    RuleEdit.apply(request.edits(), current).orElse(current),
+                                    Optional.empty(),
+                                    steps.origin().actor());
+                        });
+        migration.complete(graph, request.branch(), changed, steps);
+    }
+}

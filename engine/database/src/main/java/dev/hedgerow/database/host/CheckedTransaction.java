@@ -1,0 +1,310 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.SchemaRule.Command;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.GraphTransaction;
+import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.query.QueryStream;
+import dev.hedgerow.query.WriteAccess;
+import dev.hedgerow.schema.Schema;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction of a session: a {@link GraphTransaction} that asks its {@link Access} at each
+ * statement and at the commit. After a failure, it can only be closed. It has either writes, or
+ * commands for indexes and constraints, or one {@code CREATE DATABASE}. Its commands edit a pending
+ * schema, which its statements see, and which becomes one commit.
+ */
+public final class CheckedTransaction implements AutoCloseable {
+    private static final int MESSAGE_MAX = 200;
+    private static final int COMMANDS_MAX = 1_000;
+    private static final String UNMIXED =
+            "A transaction changes either rows, or indexes and constraints.";
+    private static final String ALONE =
+            "CREATE DATABASE must be the only statement of its transaction.";
+
+    private final Engine engine;
+    private final Access access;
+    private final Commands commands;
+    private final Graph graph;
+    private final ViewAddress at;
+    private final Settings settings;
+    private final Dependencies dependencies;
+    private final GraphTransaction transaction;
+    private final List<RuleEdit> edits = new ArrayList<>();
+    private Optional<Schema> pending = Optional.empty();
+    private Command.@Nullable CreateDatabase creation;
+    private boolean hasStatement;
+    private volatile @Nullable HedgerowException ended;
+    private Optional<String> firstWrite = Optional.empty();
+
+    /**
+     * The settings of a transaction.
+     *
+     * @param message of its commit; if empty, its first statement that writes, without values
+     * @param minCommit a commit of the branch that it must see. If a release hides it, it reads the
+     *     head.
+     * @param cancellation ends its running statement, and all later ones
+     */
+    public record Settings(
+            boolean isAutoCommit,
+            boolean isReadOnly,
+            boolean isSerializable,
+            Optional<String> message,
+            Optional<CommitTimestamp> minCommit,
+            Cancellation cancellation) {}
+
+    /**
+     * A statement of a transaction.
+     *
+     * @param applied its command, if that changes anything
+     */
+    public record Statement(QueryStream stream, Optional<Command> applied) {}
+
+    public CheckedTransaction(
+            Engine engine, Access access, Graph graph, ViewAddress at, Settings settings) {
+        this.dependencies = new Dependencies(engine, access, graph, at);
+        this.access = access;
+        this.engine = engine;
+        this.commands = new Commands(engine.changeRule());
+        this.graph = graph;
+        this.at = at;
+        this.settings = settings;
+        var kind =
+                settings.isAutoCommit()
+                        ? GraphTransaction.Kind.AUTO_COMMIT
+                        : settings.isReadOnly()
+                                ? GraphTransaction.Kind.READ_ONLY
+                                : GraphTransaction.Kind.EXPLICIT;
+        this.transaction =
+                engine.queries()
+                        .begin(
+                                graph,
+                                at,
+                                new GraphTransaction.Options(
+                                        kind,
+                                        settings.isSerializable(),
+                                        access.account(),
+                                        settings.cancellation()));
+        engine.watchdog().add(this);
+    }
+
+    /** The beginning of a query, as the message of its commit. */
+    public static String shortened(String cypher) {
+        String line = cypher.strip().replaceAll("\\s+", " ");
+        return line.length() <= MESSAGE_MAX ? line : line.substring(0, MESSAGE_MAX) + "…";
+    }
+
+    /**
+     * Begins a statement. A command in an explicit transaction is checked now, and executed by the
+     * commit.
+     *
+     * @param timeout at most a day, until its last row is read
+     */
+    public Statement run(
+            String cypher, Map<String, @Nullable Object> parameters, Duration timeout) {
+        if (!settings.isAutoCommit()) {
+            check();
+            // a statement keeps its graph from hibernating
+            var _ = engine.graphs().open(graph.entry());
+        }
+        if (creation != null) {
+            throw forbidden(ALONE);
+        }
+        var request =
+                new QueryRequest(
+                        cypher,
+                        parameters,
+                        settings.minCommit(),
+                        new QueryRequest.Limits(timeout, Integer.MAX_VALUE, Long.MAX_VALUE));
+        QueryStream stream =
+                watched(() ->
+                        transaction.run(
+                                request,
+                                branch -> {
+                                    if (pending.isPresent()) {
+                                        throw forbidden(UNMIXED);
+                                    }
+                                    if (firstWrite.isEmpty()) {
+                                        firstWrite =
+                                                Optional.of(shortened(request.withoutValues()));
+                                    }
+                                    return author(branch);
+                                }));
+        dependencies.add(stream.version().epoch());
+        Optional<Command> applied = stream.command().filter(this::begin);
+        hasStatement = true;
+        return new Statement(stream, applied);
+    }
+
+    private static HedgerowException forbidden(String sentence) {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                sentence + " Use two transactions.",
+                Map.of("detail", "ForbiddenDueToTransactionType"));
+    }
+
+    private Commands.Call call() {
+        return new Commands.Call(access, graph, at, !settings.isReadOnly());
+    }
+
+    /** Returns whether the command changes anything. */
+    private boolean begin(Command command) {
+        if (settings.isAutoCommit()) {
+            return commands.execute(call(), command);
+        }
+        if (command instanceof Command.CreateDatabase create) {
+            if (hasStatement) {
+                throw forbidden(ALONE);
+            }
+            creation = create;
+            return commands.check(call(), create);
+        }
+        if (edits.size() == COMMANDS_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A transaction has at most %,d commands. Use several.".formatted(COMMANDS_MAX));
+        }
+        RuleEdit edit = RuleEdit.of(command);
+        Optional<Schema> edited = commands.check(call(), edit, pending);
+        if (edited.isEmpty()) {
+            return false;
+        }
+        if (firstWrite.isPresent()) {
+            throw forbidden(UNMIXED);
+        }
+        edits.add(edit);
+        pending = edited;
+        transaction.useSchema(edited.get());
+        return true;
+    }
+
+    /** {@link QueryStream#run} with a {@link #checkResult} before each page after the first. */
+    public QueryStream.Summary read(
+            Statement statement, Consumer<List<List<@Nullable Object>>> sink) {
+        var isFirst = new AtomicBoolean(true);
+        return watched(() ->
+                statement.stream()
+                        .run(rows -> {
+                            if (!isFirst.getAndSet(false)) {
+                                checkResult();
+                            }
+                            sink.accept(rows);
+                        }));
+    }
+
+    /** See {@link Dependencies#checkResult}. */
+    public void checkResult() {
+        try {
+            dependencies.checkResult();
+        } catch (HedgerowException e) {
+            throw reported(e);
+        }
+    }
+
+    private void check() {
+        HedgerowException reason = ended;
+        if (reason != null) {
+            throw reason;
+        }
+        dependencies.check();
+    }
+
+    /** A driver must not repeat a statement that has committed. */
+    private HedgerowException reported(HedgerowException failure) {
+        return committed().isEmpty() || failure.failure() == Failure.UNAUTHENTICATED
+                ? failure
+                : HedgerowException.causedBy(
+                        failure,
+                        Failure.WRONG_STATE,
+                        "The statement is committed, but the rest of its result cannot be read: %s. Do not repeat it."
+                                .formatted(failure.failure().sentence()));
+    }
+
+    /** Called by the watchdog. An outage or a move ends nothing here: the next request meets it. */
+    void watch() {
+        try {
+            dependencies.check();
+        } catch (HedgerowException e) {
+            if (!e.failure().kind().ours()) {
+                end(e);
+            }
+        }
+    }
+
+    void end(HedgerowException reason) {
+        ended = reason;
+        settings.cancellation().request();
+    }
+
+    /** Why the {@link Watchdog} has ended it. It keeps its locks until it is closed. */
+    public Optional<HedgerowException> ended() {
+        return Optional.ofNullable(ended).map(this::reported);
+    }
+
+    /** Reports the watchdog's reason in place of its cancellation. */
+    private <T> T watched(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (HedgerowException e) {
+            throw e.failure() == Failure.CANCELLED ? ended().orElse(e) : e;
+        }
+    }
+
+    /** In a cluster the outcome of a commit can be unknown, and a key of its own finds it out. */
+    private WriteAccess.Author author(String branch) {
+        if (settings.isReadOnly()) {
+            throw Commands.readOnly();
+        }
+        check();
+        access.checkCommit(graph.id(), branch);
+        Optional<IdempotencyKey> key =
+                access.commitKey()
+                        .map(text ->
+                                new IdempotencyKey(text, engine.environment().clock().instant()));
+        return new WriteAccess.Author(
+                access.origin().actor(), settings.message().or(() -> firstWrite).orElse(""), key);
+    }
+
+    /** Commits an explicit transaction. */
+    public void commit(Duration timeout) {
+        if (creation != null || !edits.isEmpty()) {
+            check();
+            var _ =
+                    creation != null
+                            ? commands.execute(call(), creation)
+                            : commands.commit(call(), List.copyOf(edits));
+            return;
+        }
+        var _ =
+                watched(() -> {
+                    transaction.commit(this::author, timeout);
+                    return true;
+                });
+    }
+
+    /** Its commit, if it has changed rows. */
+    public Optional<CommitTimestamp> committed() {
+        return transaction.committed();
+    }
+
+    @Override
+    public void close() {
+        engine.watchdog().remove(this);
+        transaction.close();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.cypher.SchemaRule.Command;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Executes the statements of Cypher that change a schema or the catalog, for REST and Bolt. A
+ * command that changes nothing is a read.
+ */
+public final class Commands {
+
+    private final ChangeRule rules;
+
+    /**
+     * The context of a command.
+     *
+     * @param mayWrite false if the request only reads, whatever the rights of its caller
+     */
+    public record Call(Access access, Graph graph, ViewAddress at, boolean mayWrite) {}
+
+    public Commands(ChangeRule rules) {
+        this.rules = rules;
+    }
+
+    /** Executes a command, and returns whether it has changed anything. */
+    public boolean execute(Call call, Command command) {
+        if (command instanceof Command.CreateDatabase create) {
+            return check(call, create)
+                    && create(call.access(), create.name(), create.ifNotExists());
+        }
+        RuleEdit edit = RuleEdit.of(command);
+        return check(call, edit, Optional.empty()).isPresent() && commit(call, List.of(edit));
+    }
+
+    /**
+     * The schema after an edit, without a look at the rows; empty if the edit has no effect. Such
+     * an edit needs no right, so it also works on a protected branch or a commit.
+     *
+     * @param pending the result of the transaction's earlier edits
+     */
+    Optional<Schema> check(Call call, RuleEdit edit, Optional<Schema> pending) {
+        Optional<Schema> edited =
+                RuleEdit.apply(List.of(edit), pending.orElseGet(() -> stored(call)));
+        if (edited.isPresent()) {
+            var _ =
+                    rules.authorize(
+                            call.access(), call.graph(), call.at(), List.of(edit), call.mayWrite());
+        }
+        return edited;
+    }
+
+    private static Schema stored(Call call) {
+        try (GraphView view = call.graph().view(call.at())) {
+            return view.schema();
+        }
+    }
+
+    /** Makes checked edits as one commit, and returns whether they have changed anything. */
+    boolean commit(Call call, List<RuleEdit> edits) {
+        return rules.apply(call.access(), call.graph(), call.at(), edits);
+    }
+
+    /** Returns whether the database would be created now. */
+    boolean check(Call call, Command.CreateDatabase command) {
+        if (call.access().exists(command.name())) {
+            if (!command.ifNotExists()) {
+                throw existing(command.name());
+            }
+            return false;
+        }
+        if (!call.mayWrite()) {
+            throw readOnly();
+        }
+        return true;
+    }
+
+    /** The failure of a write in a request that only reads. */
+    public static HedgerowException readOnly() {
+        return HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "The query changes the graph, and this request only reads",
+                Map.of("readOnly", true));
+    }
+
+    /**
+     * Creates a database, and returns false if it exists already.
+     *
+     * @throws HedgerowException ALREADY_EXISTS unless it may
+     */
+    public static boolean create(Access access, String address, boolean mayExist) {
+        try {
+            access.create(address);
+            return true;
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.ALREADY_EXISTS) {
+                throw e;
+            }
+            if (!mayExist) {
+                throw existing(address);
+            }
+            return false;
+        }
+    }
+
+    private static HedgerowException existing(String address) {
+        return HedgerowException.of(
+                Failure.ALREADY_EXISTS,
+                "The database '%s' exists already. Add IF NOT EXISTS, or choose another name."
+                        .formatted(address),
+                Map.of("detail", "ExistingDatabaseFound"));
+    }
+
+    /** The branch in the name of a new database. */
+    public static String branch(ViewAddress.OfGraph address) {
+        if (address.view() instanceof ViewAddress.Head(String branch)) {
+            return branch;
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "'%s' cannot be created: a new database is GRAPH or GRAPH@BRANCH"
+                        .formatted(address));
+    }
+}

@@ -1,0 +1,217 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.columns.CypherExpressions;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failpoints;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.OperationsRunner;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Graphs, queries and background work on one store. It authorizes nothing. Its host installs the
+ * {@linkplain #parts parts} of its features, and then {@linkplain #start starts} it. Thread-safe.
+ */
+public final class Engine {
+    private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
+
+    private final Store store;
+    private final Cells cells;
+    private final Environment environment;
+    private final Graphs graphs;
+    private final Operations operations;
+    private final Queries queries;
+    private final GraphParts parts;
+    private final Erase erase;
+    private final RemoveGraph removeGraph;
+    private final GraphDeletion deletion;
+    private final CompactGraph compaction;
+    private final FillIndexes fillIndexes;
+    private final ApplySchema applySchema;
+    private final ChangeRule changeRule;
+    private final Watchdog watchdog;
+    private volatile Optional<OperationsRunner> runner = Optional.empty();
+
+    /**
+     * @param uploads for the temporary files of large loads
+     */
+    public Engine(
+            Store store,
+            Cells cells,
+            Path uploads,
+            Queries.Settings settings,
+            Environment machine) {
+        this.store = store;
+        this.cells = cells;
+        environment = machine.withTime(store::time);
+        operations = new Operations(store, cells.link().self(), machine);
+        graphs =
+                new Graphs(
+                        store,
+                        machine,
+                        LoadRequest.Limits.in(uploads),
+                        new CypherExpressions(machine));
+        queries = new Queries(store, graphs, operations, settings, machine);
+        parts = new GraphParts(store);
+        erase = new Erase(store, graphs, operations, queries, parts);
+        removeGraph = new RemoveGraph(this);
+        deletion = new GraphDeletion(this, removeGraph, erase);
+        compaction = new CompactGraph(store, graphs);
+        fillIndexes = new FillIndexes(graphs, operations);
+        graphs.onIncompleteIndex(fillIndexes);
+        applySchema =
+                new ApplySchema(graphs, new UnfinishedChange(operations), erase, Failpoints.none());
+        changeRule = new ChangeRule(graphs, operations, applySchema);
+        watchdog = new Watchdog(environment);
+    }
+
+    /**
+     * Starts to run operations: its own and those of the host. Those that remove data wait for a
+     * process that has all parts.
+     */
+    public void start(Identity identity, List<OperationType<?>> ofHost, int workers) {
+        queries.limitMemory(() -> cells.link().topology().tier().queryBytes());
+        queries.dropDeletedGraphs();
+        deletion.schedule();
+        var types = new ArrayList<>(ofHost);
+        types.addAll(queries.operationTypes());
+        types.addAll(List.of(applySchema, changeRule, fillIndexes, compaction));
+        if (parts.areComplete()) {
+            types.addAll(List.of(erase, removeGraph, deletion));
+        }
+        var started = new OperationsRunner(operations, types, workers, Failpoints.none());
+        runner = Optional.of(started);
+        started.start(identity.instance(), identity.incarnation());
+    }
+
+    /** Cancels the statements of the open transactions, which then fail with this reason. */
+    public void endTransactions(HedgerowException reason) {
+        watchdog.endAll(reason);
+    }
+
+    /** Releases the running operations, so that the next start continues them. */
+    public void stop() {
+        runner.ifPresent(started -> started.stop(OPERATIONS_GRACE));
+        runner = Optional.empty();
+    }
+
+    public Store store() {
+        return store;
+    }
+
+    public Cells cells() {
+        return cells;
+    }
+
+    /** With the time of the store. */
+    public Environment environment() {
+        return environment;
+    }
+
+    public Graphs graphs() {
+        return graphs;
+    }
+
+    public Operations operations() {
+        return operations;
+    }
+
+    public Queries queries() {
+        return queries;
+    }
+
+    public GraphParts parts() {
+        return parts;
+    }
+
+    public Erase erase() {
+        return erase;
+    }
+
+    public GraphDeletion deletion() {
+        return deletion;
+    }
+
+    public CompactGraph compaction() {
+        return compaction;
+    }
+
+    public ApplySchema applySchema() {
+        return applySchema;
+    }
+
+    public ChangeRule changeRule() {
+        return changeRule;
+    }
+
+    Watchdog watchdog() {
+        return watchdog;
+    }
+
+    /** Runs work whose rows count against the working memory of an account. */
+    public <T> T charged(String account, Supplier<T> work) {
+        return queries.withMemory(account, memory -> memory.bind(work));
+    }
+
+    /** The newest commit for a time that is not over: the cache keeps the result of a time. */
+    public ViewAddress past(Graph graph, ViewAddress address) {
+        if (address instanceof ViewAddress.AtTime(String _, Instant time)
+                && !time.isBefore(environment.clock().instant())) {
+            try (GraphView view = graph.view(address)) {
+                return new ViewAddress.AtCommit(view.commit());
+            }
+        }
+        return address;
+    }
+
+    /**
+     * Merges. A large merge is an operation, which shows progress and can be cancelled.
+     *
+     * @param progress an exception from it ends a large merge, and nothing is written
+     */
+    public MergeOutcome merge(
+            Origin origin,
+            String account,
+            Graph graph,
+            MergeRequest request,
+            MergeRequest.Progress progress) {
+        return RequestOperation.runIfLarge(
+                operations,
+                origin,
+                request.source().verb(),
+                graph,
+                request.into(),
+                run -> charged(account, () -> graph.merge(request, run.and(progress))));
+    }
+
+    /** Deletes a branch. After the commit, the caller calls {@link #freeBranch}. */
+    public void deleteBranch(Transaction tx, Graph graph, String branch, String actor) {
+        graph.deleteBranch(tx, branch);
+        parts.all().forEach(part -> part.branchDeleted(tx, graph.id(), branch, actor));
+    }
+
+    /** Frees the release, the memory and the rows of a deleted branch. */
+    public void freeBranch(Graph graph, String branch) {
+        queries.drop(graph.id(), branch);
+        graph.purgeDeletedBranches();
+    }
+}

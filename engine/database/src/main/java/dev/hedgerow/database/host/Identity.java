@@ -1,0 +1,126 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.fleet.InstanceState;
+import dev.hedgerow.fleet.LocalVolumes;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.InstanceId;
+import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Tuple;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The identity of this node. It is in the file {@code identity} of the data folder, because all
+ * nodes of a cluster have the same store. The incarnation grows with each start.
+ *
+ * <p>The store has the identity of the node that created it. A data folder from a backup has no
+ * file, and its node continues as that one, unless its cluster has removed it.
+ */
+public record Identity(InstanceId instance, VolumeId volume, long incarnation) {
+    private static final Subspace NODE = new Subspace(21, "node");
+    private static final String FILE = "identity";
+
+    /**
+     * The identity for this start.
+     *
+     * @param isGivenUp whether the earlier one must be replaced
+     */
+    public static Identity next(
+            Path data, Store store, Environment environment, Predicate<Identity> isGivenUp) {
+        Identity before = read(data).orElseGet(() -> ofStore(store, new Ids(environment)));
+        if (isGivenUp.test(before)) {
+            var ids = new Ids(environment);
+            before = new Identity(ids.instance(), ids.volume(), 0);
+        }
+        long time = store.time().toEpochMilli();
+        // two processes never have the same one, also if a backup was restored
+        var next =
+                new Identity(
+                        before.instance, before.volume, Math.max(time, before.incarnation + 1));
+        next.write(data);
+        return next;
+    }
+
+    /** Whether its cluster has removed it. */
+    public boolean isRetired(Path data, Store store, Environment environment) {
+        var volumes = new LocalVolumes(data.resolve("volumes"));
+        try (var fleet = new Fleet(store, environment, volumes);
+                var now = store.snapshot()) {
+            return fleet.instance(now, instance)
+                    .filter(row -> row.state() == InstanceState.RETIRED)
+                    .isPresent();
+        }
+    }
+
+    /** The identity of a new node, which joins a cluster. */
+    public static Identity create(Path data, Environment environment) {
+        return read(data)
+                .orElseGet(() -> {
+                    var ids = new Ids(environment);
+                    var identity = new Identity(ids.instance(), ids.volume(), 0);
+                    identity.write(data);
+                    return identity;
+                });
+    }
+
+    private static Identity ofStore(Store store, Ids ids) {
+        Key key = NODE.key("identity");
+        return store.transact(tx ->
+                tx.get(key)
+                        .map(entry -> decode(entry.tuple()))
+                        .orElseGet(() -> {
+                            var identity = new Identity(ids.instance(), ids.volume(), 0);
+                            tx.put(
+                                    key,
+                                    Tuple.of(
+                                            identity.instance.value(),
+                                            identity.volume.value(),
+                                            identity.incarnation));
+                            return identity;
+                        }));
+    }
+
+    private static Identity decode(Tuple row) {
+        return new Identity(
+                new InstanceId(row.string(0)), new VolumeId(row.string(1)), row.number(2));
+    }
+
+    /** The identity in a data folder; empty before the first start. */
+    public static Optional<Identity> read(Path data) {
+        Path file = data.resolve(FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            String[] words = Files.readString(file).strip().split(" ", -1);
+            return Optional.of(
+                    new Identity(
+                            new InstanceId(words[0]),
+                            new VolumeId(words[1]),
+                            Long.parseLong(words[2])));
+        } catch (IOException | RuntimeException e) {
+            throw HedgerowException.causedBy(
+                    e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
+        }
+    }
+
+    public void write(Path data) {
+        DurableFiles.write(
+                data.resolve(FILE),
+                "%s %s %d\n"
+                        .formatted(instance, volume, incarnation)
+                        .getBytes(StandardCharsets.US_ASCII));
+    }
+}

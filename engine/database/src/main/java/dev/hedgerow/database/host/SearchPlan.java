@@ -1,0 +1,258 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.database.RowSearch.RankRequest;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.NodeType;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.ValueType;
+import dev.hedgerow.search.IndexOptions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the indexes that a search reads, and the source of the vector for each. */
+final class SearchPlan {
+    /** In place of the name of an index. */
+    private static final String UNDECLARED = "\0";
+
+    private final Schema schema;
+    private final RankRequest request;
+    private final Predicate<Optional<String>> hasModel;
+
+    /** The requested labels and relationship types, with those of interfaces. */
+    private final Set<String> labels = new LinkedHashSet<>();
+
+    private final Set<String> types = new LinkedHashSet<>();
+    private final List<Map<String, Object>> texts = new ArrayList<>();
+
+    /** The vector indexes by their model. Scores are comparable only within one. */
+    private final Map<Optional<String>, List<Map<String, Object>>> spaces = new LinkedHashMap<>();
+
+    private final Set<String> vectorProperties = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean isFiltered;
+    private boolean usesRequestedModel;
+
+    /**
+     * @throws HedgerowException INVALID_REQUEST if there is nothing to search
+     */
+    SearchPlan(Schema schema, RankRequest request, Predicate<Optional<String>> hasModel) {
+        this.schema = schema;
+        this.request = request;
+        this.hasModel = hasModel;
+        request.types().forEach(this::select);
+        for (LabelRule index : indexes(schema)) {
+            if (index.kind() == LabelRule.Kind.VECTOR_INDEX) {
+                vectorProperties.addAll(index.properties());
+            }
+            if (!request.types().isEmpty() && !canHaveSelected(index)) {
+                continue;
+            }
+            if (index.kind() == LabelRule.Kind.VECTOR_INDEX) {
+                addVectors(index);
+            } else if (request.weights().text() > 0 && !request.text().isEmpty()) {
+                texts.add(target(index));
+            }
+        }
+        requireUseful();
+    }
+
+    /** The declared search indexes, and one for each vector with {@code @embed} that has none. */
+    static List<LabelRule> indexes(Schema schema) {
+        var all = new ArrayList<>(Schemas.searchIndexes(schema));
+        Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
+                .forEach(type -> {
+                    for (Property property : type.properties()) {
+                        var implied =
+                                new LabelRule(
+                                        UNDECLARED,
+                                        LabelRule.Kind.VECTOR_INDEX,
+                                        type instanceof NodeType,
+                                        type.declaredName(),
+                                        List.of(property.name()),
+                                        "");
+                        if (property.embedding().isPresent()
+                                && all.stream().noneMatch(each -> covers(each, implied))) {
+                            all.add(implied);
+                        }
+                    }
+                });
+        return all;
+    }
+
+    private static boolean covers(LabelRule index, LabelRule other) {
+        return index.kind() == other.kind()
+                && index.isOfNodes() == other.isOfNodes()
+                && index.labels().contains(other.label())
+                && index.properties().equals(other.properties());
+    }
+
+    private void select(String name) {
+        if (schema.isOpen()) {
+            labels.add(name);
+            types.add(name);
+        } else {
+            RowSearch.named(schema, name)
+                    .forEach(type ->
+                            (type instanceof NodeType ? labels : types).add(type.declaredName()));
+        }
+    }
+
+    /** A node of an open graph can have a selected label besides that of the index. */
+    private boolean canHaveSelected(LabelRule index) {
+        return (schema.isOpen() && index.isOfNodes())
+                || !Collections.disjoint(index.labels(), index.isOfNodes() ? labels : types);
+    }
+
+    private Map<String, Object> target(LabelRule index) {
+        boolean hasOthers =
+                !request.types().isEmpty()
+                        && !(index.isOfNodes() ? labels : types).containsAll(index.labels());
+        isFiltered |= hasOthers;
+        Object target =
+                index.name().equals(UNDECLARED)
+                        ? Map.of(
+                                index.isOfNodes() ? "labels" : "types",
+                                index.labels(),
+                                "properties",
+                                index.properties())
+                        : index.name();
+        return Map.of("target", target, "isFiltered", hasOthers);
+    }
+
+    private void addVectors(LabelRule index) {
+        if (request.weights().vector() == 0) {
+            return;
+        }
+        Optional<Property> property = property(index);
+        String name = String.join("|", index.labels()) + "." + index.properties().getFirst();
+        Optional<Property.Embed> embedding = property.flatMap(Property::embedding);
+        Optional<String> model =
+                embedding.isPresent() ? embedding.get().model() : request.meaning().model();
+        int given = request.meaning().vector().size();
+        if (given > 0) {
+            String dimensions =
+                    property.map(each ->
+                                    String.valueOf(((ValueType.VectorOf) each.type()).dimensions()))
+                            .orElseGet(() ->
+                                    index.options()
+                                            .settings()
+                                            .getOrDefault(
+                                                    IndexOptions.DIMENSIONS,
+                                                    String.valueOf(given)));
+            if (dimensions.equals(String.valueOf(given))) {
+                spaces.computeIfAbsent(Optional.empty(), _ -> new ArrayList<>()).add(target(index));
+            } else {
+                warnings.add(
+                        "%s was not searched: it has %s dimensions, and the vector %d."
+                                .formatted(name, dimensions, given));
+            }
+        } else if (embedding.isEmpty() && model.isEmpty()) {
+            warnings.add(
+                    name
+                            + " was not searched: it has no @embed, so give a vector, or name its model.");
+        } else if (embedding.isPresent() && !hasModel.test(model)) {
+            warnings.add(
+                    "%s was not searched: the node has no embedding model%s."
+                            .formatted(name, model.map(each -> " '" + each + "'").orElse("")));
+        } else {
+            usesRequestedModel |= embedding.isEmpty();
+            spaces.computeIfAbsent(model, _ -> new ArrayList<>()).add(target(index));
+        }
+    }
+
+    /** Empty in an open graph. */
+    private Optional<Property> property(LabelRule index) {
+        return typesNamed(index.label(), index.isOfNodes())
+                .flatMap(type -> type.property(index.properties().getFirst()).stream())
+                .findFirst();
+    }
+
+    Stream<? extends EntityType> typesNamed(String name, boolean isOfNodes) {
+        return schema.isOpen()
+                ? Stream.empty()
+                : isOfNodes ? schema.node(name).stream() : schema.edges(name).stream();
+    }
+
+    private void requireUseful() {
+        String reasons = warnings.stream().map(each -> " " + each).collect(Collectors.joining());
+        if (spaces.isEmpty() && !request.meaning().vector().isEmpty()) {
+            throw invalid("No vector index can be searched with the vector." + reasons);
+        }
+        if (request.meaning().model().isPresent() && !usesRequestedModel) {
+            throw invalid(
+                    "'model' is for vector indexes without @embed, when no vector is given. None is searched.");
+        }
+        if (spaces.isEmpty() && texts.isEmpty()) {
+            throw invalid(
+                    "There is no index to search.%s %s"
+                            .formatted(
+                                    reasons,
+                                    request.weights().text() == 0
+                                            ? "With a text weight of 0, it needs a vector index."
+                                            : schema.isOpen()
+                                                    ? "CREATE FULLTEXT INDEX declares one."
+                                                    : "Add @index(text) to a string property of the schema."));
+        }
+    }
+
+    private static HedgerowException invalid(String sentence) {
+        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+    }
+
+    /** The parameters of the query that describe the indexes. */
+    Map<String, @Nullable Object> parameters() {
+        var described = new ArrayList<Map<String, @Nullable Object>>();
+        spaces.forEach((model, indexes) -> {
+            var space =
+                    new HashMap<String, @Nullable Object>(
+                            Map.of("number", (long) described.size(), "indexes", indexes));
+            space.put("model", model.orElse(null));
+            described.add(space);
+        });
+        return new HashMap<>(
+                Map.of(
+                        "texts",
+                        texts,
+                        "spaces",
+                        described,
+                        "labels",
+                        List.copyOf(labels),
+                        "types",
+                        List.copyOf(types)));
+    }
+
+    /** Whether an index also has entities of other types than the requested ones. */
+    boolean isFiltered() {
+        return isFiltered;
+    }
+
+    boolean isSelected(EntityType type) {
+        return request.types().isEmpty()
+                || (type instanceof NodeType ? labels : types).contains(type.declaredName());
+    }
+
+    Set<String> vectorProperties() {
+        return vectorProperties;
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+}

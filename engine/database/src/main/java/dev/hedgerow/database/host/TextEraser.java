@@ -1,0 +1,104 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Store.Version;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Erases versions of the rows of a {@link GraphPart}, or what they say about erased data. */
+public final class TextEraser {
+    private static final int EDITS_MAX = 100;
+
+    private final Store store;
+
+    private final CommitTimestamp upTo;
+
+    /**
+     * @param upTo from {@link Store.Versions#settle}
+     */
+    public TextEraser(Store store, CommitTimestamp upTo) {
+        this.store = store;
+
+        this.upTo = upTo;
+    }
+
+    /** The row without the texts at these positions that are erased; empty if it has none. */
+    private static Optional<byte[]> redacted(
+            byte[] stored, List<Integer> texts, Predicate<String> isErased) {
+        var fields = new ArrayList<@Nullable Object>(Tuple.decode(stored).elements());
+        for (int field : texts) {
+            if (field < fields.size()
+                    && fields.get(field) instanceof String text
+                    && isErased.test(text)) {
+                fields.set(field, "[erased]");
+            }
+        }
+        byte[] next = Tuple.ofAll(fields).encode();
+        return Arrays.equals(next, stored) ? Optional.empty() : Optional.of(next);
+    }
+
+    /**
+     * Replaces erased texts in rows that are tuples. Returns the number of versions.
+     *
+     * @param texts the positions of free text in the rows of each range
+     */
+    public long redact(Map<KeyRange, List<Integer>> texts, Predicate<String> isErased) {
+        long count = 0;
+        for (var each : texts.entrySet()) {
+            count +=
+                    edit(
+                            each.getKey(),
+                            version ->
+                                    version.value()
+                                            .flatMap(
+                                                    row -> redacted(row, each.getValue(), isErased))
+                                            .map(row ->
+                                                    tx ->
+                                                            tx.rewrite(
+                                                                    version.with(
+                                                                            Optional.of(row)))));
+        }
+        return count;
+    }
+
+    /** Erases all versions of some keys, and returns their number. */
+    public long erase(KeyRange keys, Predicate<Key> isErased) {
+        return edit(
+                keys,
+                version ->
+                        isErased.test(version.key())
+                                ? Optional.of(tx -> tx.erase(version.key(), upTo))
+                                : Optional.empty());
+    }
+
+    private long edit(KeyRange keys, Function<Version, Optional<Consumer<Transaction>>> editor) {
+        long count = 0;
+        var page = new ArrayList<Consumer<Transaction>>();
+        for (Iterator<Version> rest = store.versions().scan(keys, upTo).iterator();
+                rest.hasNext(); ) {
+            editor.apply(rest.next()).ifPresent(page::add);
+            if (page.size() == EDITS_MAX || (!rest.hasNext() && !page.isEmpty())) {
+                count +=
+                        store.transact(tx -> {
+                            page.forEach(each -> each.accept(tx));
+                            return page.size();
+                        });
+                page.clear();
+            }
+        }
+        return count;
+    }
+}

@@ -1,0 +1,20 @@
+/**
+ * What a server builds on: the {@link dev.hedgerow.database.host.Engine} of a database,
+ * transactions that ask an {@link dev.hedgerow.database.host.Access}, the {@link
+ * dev.hedgerow.database.host.GraphPart}s of features, and the durable operations that migrate,
+ * compact, delete and erase graphs (decisions 0059 to 0061 and 0098). Programs that embed the
+ * database need none of it.
+ *
+ * <pre>
+ * subspace 20
+ * ("part", name)                  a part that some process has had
+ * ("copy", graph, kind, when)     a fork, dump or export, for the reports of erasures
+ * ("backup", commit, place)       a backup of the store
+ * subspace 21
+ * ("identity")                    (instance, volume, incarnation) of the store's creator
+ * </pre>
+ */
+@NullMarked
+package dev.hedgerow.database.host;
+
+import org.jspecify.annotations.NullMarked;

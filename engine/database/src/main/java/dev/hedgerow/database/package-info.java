@@ -1,0 +1,13 @@
+/**
+ * Hedgerow in a program: {@link dev.hedgerow.database.Database#open} opens a directory, and a
+ * {@link dev.hedgerow.database.Session} runs Cypher, searches, and makes branches and merges.
+ *
+ * <p>The library opens no port, never exits the JVM, installs no signal handler or shutdown hook,
+ * and prints nothing: its loggers {@code dev.hedgerow} and {@code org.apache.lucene} in {@code
+ * java.util.logging} are off unless the program has given them a level. Start the JVM with {@code
+ * --enable-native-access=ALL-UNNAMED}, or it warns about RocksDB.
+ */
+@NullMarked
+package dev.hedgerow.database;
+
+import org.jspecify.annotations.NullMarked;

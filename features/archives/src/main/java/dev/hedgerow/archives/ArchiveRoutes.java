@@ -1,0 +1,75 @@
+package dev.hedgerow.archives;
+
+import dev.hedgerow.api.ArchiveEndpoints;
+import dev.hedgerow.api.ArchiveEndpoints.ListBackupsRequest;
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.rest.GraphViews;
+import dev.hedgerow.core.rest.OperationViews;
+import dev.hedgerow.kernel.OperationId;
+import java.util.List;
+
+/** Routes that hibernate graphs, back them up to the archive location, and bring them back. */
+final class ArchiveRoutes {
+
+    private final OperationUseCases operations;
+    private final ArchiveUseCases archives;
+
+    ArchiveRoutes(ArchiveUseCases archives, OperationUseCases operations) {
+        this.operations = operations;
+        this.archives = archives;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(ArchiveEndpoints.HIBERNATE_GRAPH, this::hibernate)
+                        .needs(AccessLevel.ADMINISTER, "hibernate a graph"),
+                Route.of(ArchiveEndpoints.WAKE_GRAPH, this::wake),
+                Route.of(ArchiveEndpoints.BACK_UP_GRAPH, this::backUp)
+                        .needs(AccessLevel.ADMINISTER, "back up a graph"),
+                Route.of(ArchiveEndpoints.BACK_UP_CELL, (call, _) -> backUpCell(call))
+                        .needs(AccessLevel.ADMINISTER, "back up a cell"),
+                Route.of(ArchiveEndpoints.LIST_BACKUPS, this::backups),
+                Route.of(ArchiveEndpoints.RESTORE_BACKUP, this::restore)
+                        .needs(AccessLevel.ADMINISTER, "restore a backup"));
+    }
+
+    private Operation started(Principal principal, OperationId operation) {
+        return OperationViews.seen(operations.show(principal, operation));
+    }
+
+    private Operation hibernate(Call call, OfGraph request) {
+        return started(
+                call.principal(),
+                archives.hibernate(call.principal(), request.graph(), call.key()));
+    }
+
+    private Graph wake(Call call, OfGraph request) {
+        return GraphViews.graph(archives.wake(call.principal(), request.graph()));
+    }
+
+    private Operation backUp(Call call, OfGraph request) {
+        return started(
+                call.principal(), archives.backUp(call.principal(), request.graph(), call.key()));
+    }
+
+    private Graph.ArchivedBackups backups(Call call, ListBackupsRequest request) {
+        return new Graph.ArchivedBackups(archives.backups(call.principal(), request.graph()));
+    }
+
+    private Graph restore(Call call, Graph.RestoreBackup body) {
+        return GraphViews.graph(
+                archives.restore(
+                        call.principal(), body.graph(), body.backup(), body.name(), call.key()));
+    }
+
+    private Operation backUpCell(Call call) {
+        return started(call.principal(), archives.backUpCell(call.principal(), call.key()));
+    }
+}

@@ -1,0 +1,169 @@
+package dev.hedgerow.archives;
+
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.Chore;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.egress.Egress;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.store.Subspace;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Hibernation, backups in the archive location, and exports. */
+public final class Archives implements Feature {
+    /** Has the records of this feature, and those of moves. */
+    public static final Subspace SPACE = new Subspace(32, "archives");
+
+    private static final Duration WAKE_WAIT = Duration.ofSeconds(20);
+    private static final Duration IDLE = Duration.ofMinutes(1);
+
+    private final Core core;
+    private final Hibernation hibernation;
+    private final HibernateGraph hibernate;
+    private final IdleGraphs idle;
+    private final GraphBackup graphBackup;
+    private final CellBackup cellBackup;
+    private final ExportGraph export;
+    private final List<Route> routes;
+    private final List<Chore> chores = new CopyOnWriteArrayList<>();
+    private volatile Optional<Instant> cellBackedUp = Optional.empty();
+    private volatile Optional<Instant> graphsBackedUp = Optional.empty();
+
+    /**
+     * @param id of the cluster, or of a node that runs alone
+     */
+    public Archives(Core core, String id) {
+        this.core = core;
+        hibernation = new Hibernation(core);
+        hibernate = new HibernateGraph(core, hibernation, core.catalog()::outline);
+        idle = new IdleGraphs(core, hibernate);
+        graphBackup = new GraphBackup(core);
+        cellBackup = new CellBackup(core, id);
+        export = new ExportGraph(core);
+        core.graphs()
+                .onUse(graph -> {
+                    idle.use(graph);
+                    hibernation.wake(graph, WAKE_WAIT);
+                });
+        core.catalog().onHibernated(Hibernation::outline);
+        OperationUseCases operations = core.operationUseCases();
+        operations.addGraphKinds(ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND);
+        var archives = new ArchiveUseCases(core, hibernate, graphBackup, cellBackup);
+        var exports = new ExportUseCases(core, core.authorizer(), core.once(), core.rows(), export);
+        routes =
+                Feature.join(
+                        Stream.of(
+                                new ArchiveRoutes(archives, operations).routes(),
+                                new ExportRoutes(core.rows(), exports, operations).routes()));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return routes;
+    }
+
+    @Override
+    public List<OperationType<?>> operationTypes() {
+        return List.of(hibernate, graphBackup, cellBackup, export);
+    }
+
+    @Override
+    public List<GraphPart> parts() {
+        return List.of(new ArchivePart(core.store(), hibernation));
+    }
+
+    @Override
+    public void start() {
+        cellBackup.schedule(Origin.of("backups", AccessTokens.TENANT));
+        Egress.Archive archive = core.egress().archive();
+        if (archive.address().isEmpty()) {
+            return;
+        }
+        Instant started = core.store().time();
+        chores.add(
+                new Chore(
+                        core.engine(),
+                        "backup-ages",
+                        List.of(GraphBackup.keys()),
+                        IDLE,
+                        () -> {
+                            cellBackedUp =
+                                    archive.backupInterval()
+                                            .map(_ ->
+                                                    CellBackup.last(core.store()).orElse(started));
+                            graphsBackedUp = graphBackup.oldest();
+                            return false;
+                        }));
+        chores.add(
+                new Chore(
+                        core.engine(),
+                        "hibernation",
+                        List.of(),
+                        idle.round(),
+                        () -> {
+                            idle.run(core.leads());
+                            if (core.leads()) {
+                                hibernation.clean();
+                            }
+                            return false;
+                        }));
+    }
+
+    @Override
+    public void close() {
+        chores.forEach(Chore::close);
+    }
+
+    public Hibernation hibernation() {
+        return hibernation;
+    }
+
+    public GraphBackup graphBackup() {
+        return graphBackup;
+    }
+
+    /**
+     * For metrics.
+     *
+     * @param exported the rows of the exports that this process has completed
+     * @param cellBackup the age of the last one; before the first scheduled one, the time since the
+     *     start
+     * @param graphBackup the highest age among the graphs with scheduled backups
+     */
+    public record Figures(
+            int hibernated,
+            long woken,
+            long exported,
+            Optional<Duration> cellBackup,
+            Optional<Duration> graphBackup) {}
+
+    public Figures figures() {
+        Function<Instant, Duration> age = since -> Duration.between(since, core.store().time());
+        return new Figures(
+                idle.hibernated(),
+                hibernation.woken(),
+                export.rows(),
+                cellBackedUp.map(age),
+                graphsBackedUp.map(age));
+    }
+
+    /** Downloads a backup of a cell into an empty directory, without a node. Returns its id. */
+    public static String fetch(
+            Egress.Archive archive, String cell, Optional<String> backup, Path folder) {
+        var series = BackupSeries.ofCell(archive, cell);
+        String id = series.require(backup);
+        CellBackup.fetch(series, id, folder);
+        return id;
+    }
+}

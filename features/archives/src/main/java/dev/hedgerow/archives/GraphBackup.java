@@ -1,0 +1,149 @@
+package dev.hedgerow.archives;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.database.host.Copies;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Schedules;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.KeyRange;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Enumeration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Operation that adds the dump of a graph to its {@link BackupSeries}. The data of each line is a
+ * chunk.
+ */
+public record GraphBackup(Core core) implements OperationType<GraphBackup.Request> {
+    public static final String KIND = "back-up-graph";
+    static final JsonRecords<Instant> LAST =
+            new JsonRecords<>(Archives.SPACE, "backup", Instant.class);
+
+    /** The stored request. */
+    public record Request(String graph) {}
+
+    public static KeyRange keys(String graph) {
+        return KeyRange.single(LAST.key(graph));
+    }
+
+    /** The times of the last backups of all graphs, and of the cell. */
+    public static KeyRange keys() {
+        return LAST.range();
+    }
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    @Override
+    public List<Target> targets(Request request) {
+        return List.of(
+                Target.shared("graph", request.graph()),
+                Target.exclusive("backup", request.graph()));
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        Graph graph = core.graphs().open(new GraphId(request.graph()));
+        steps.commit(
+                "announce", tx -> Copies.recordSeries(tx, graph.id(), series(graph).directory()));
+        BackupSeries.Written written =
+                steps.run(
+                        "upload",
+                        BackupSeries.Written.class,
+                        () ->
+                                write(
+                                        graph,
+                                        core.store().time(),
+                                        bytes -> steps.progress().at(bytes, "bytes")));
+        steps.commit(
+                "record", tx -> LAST.put(tx, request.graph(), BackupSeries.time(written.backup())));
+        steps.output(written);
+    }
+
+    private BackupSeries series(Graph graph) {
+        return BackupSeries.ofGraph(
+                core.egress().archive(), graph.entry().tenant(), graph.entry().name());
+    }
+
+    /**
+     * @param progress receives the bytes so far
+     */
+    public BackupSeries.Written write(Graph graph, Instant at, LongConsumer progress) {
+        return series(graph)
+                .write(
+                        graph.id().value(),
+                        at,
+                        progress,
+                        pieces ->
+                                core.graphs()
+                                        .dump(
+                                                graph,
+                                                core.engine().parts().attachments(),
+                                                line -> split(line, pieces)));
+    }
+
+    /** Number and running checksum of a page differ from dump to dump. */
+    private static void split(byte[] line, BiConsumer<String, byte[]> pieces) {
+        String text = new String(line, US_ASCII);
+        int data = text.lastIndexOf(':');
+        pieces.accept(text.substring(0, data), (text.substring(data) + "\n").getBytes(US_ASCII));
+    }
+
+    /** The dump in a backup, downloaded as it is read. */
+    @SuppressWarnings("JdkObsolete") // the only lazy constructor of SequenceInputStream
+    public static InputStream read(BackupSeries series, String backup) {
+        ArchiveFiles chunks = series.chunks(backup);
+        Iterator<BackupSeries.Piece> pieces = series.manifest(backup).pieces().iterator();
+        return new SequenceInputStream(
+                new Enumeration<InputStream>() {
+                    @Override
+                    public boolean hasMoreElements() {
+                        return pieces.hasNext();
+                    }
+
+                    @Override
+                    public InputStream nextElement() {
+                        BackupSeries.Piece piece = pieces.next();
+                        return new SequenceInputStream(
+                                new ByteArrayInputStream(piece.label().getBytes(US_ASCII)),
+                                new ByteArrayInputStream(
+                                        chunks.read(piece.sha256(), piece.sha256())));
+                    }
+                });
+    }
+
+    /** The oldest of the last backups of the graphs that have a schedule for them. */
+    public Optional<Instant> oldest() {
+        var schedules = new Schedules(core.operations());
+        try (var now = core.store().snapshot()) {
+            return LAST.all(core.store()).entrySet().stream()
+                    .filter(last ->
+                            schedules.group(now, last.getKey()).stream()
+                                    .anyMatch(each -> each.job().kind().equals(KIND)))
+                    .map(Map.Entry::getValue)
+                    .min(Comparator.naturalOrder());
+        }
+    }
+}

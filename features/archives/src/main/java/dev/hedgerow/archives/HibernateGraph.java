@@ -1,0 +1,176 @@
+package dev.hedgerow.archives;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Outline;
+import dev.hedgerow.database.host.Erase;
+import dev.hedgerow.egress.Location;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.RetryPolicy;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Transfers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Operation that writes the versions of a graph to the archive location, reads them back, and drops
+ * them. It is optimistic: writers never wait, and a write makes the attempt fail.
+ */
+record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry, Outline> outlines)
+        implements OperationType<HibernateGraph.Request> {
+    public static final String KIND = "hibernate-graph";
+
+    /** One at a time, so that they leave workers to others. */
+    static final Target ALL = Target.exclusive("hibernation", "store");
+
+    /** The stored request. */
+    public record Request(String graph) {}
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    /** An erasure holds the schema exclusively, so no page is uploaded after it. */
+    @Override
+    public List<Target> targets(Request request) {
+        return List.of(
+                Target.shared("graph", request.graph()),
+                Target.shared("schema", request.graph()),
+                ALL);
+    }
+
+    @Override
+    public RetryPolicy retry() {
+        return RetryPolicy.NONE;
+    }
+
+    /** Why the graph must stay awake. */
+    Optional<String> obstacle(Reader reader, CatalogEntry graph) {
+        return core.engine().parts().all().stream()
+                .flatMap(part -> part.needsAwake(reader, graph).stream())
+                .findFirst();
+    }
+
+    private void requireIdle(Transaction tx, GraphId graph) {
+        obstacle(tx, core.graphs().entry(tx, graph))
+                .ifPresent(reason -> {
+                    throw awake(graph, reason);
+                });
+        if (tx.scan(
+                                Operations.queue(Target.shared("graph", graph.value())),
+                                2,
+                                Reader.Direction.ASCENDING)
+                        .size()
+                > 1) {
+            throw awake(graph, "it has other operations");
+        }
+    }
+
+    private static HedgerowException awake(GraphId graph, String reason) {
+        return HedgerowException.of(
+                Failure.WRONG_STATE,
+                "The graph %s stays awake, because %s".formatted(graph, reason));
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        var graph = new GraphId(request.graph());
+        steps.run(
+                "archive",
+                () -> {
+                    if (core.store().transact(tx -> Hibernation.outline(tx, graph)).isEmpty()) {
+                        archive(graph, steps);
+                    }
+                });
+        steps.run(
+                "drop",
+                () -> {
+                    core.queries().unload(graph);
+                    hibernation.drop(graph);
+                    var _ =
+                            core.store()
+                                    .versions()
+                                    .compact(
+                                            Hibernation.extent(graph).scope(),
+                                            Erase.waiting(steps));
+                });
+    }
+
+    private void archive(GraphId graph, Steps steps) {
+        Store store = core.store();
+        Transfers transfers = store.transfers();
+        Transfers.Extent extent = Hibernation.extent(graph);
+        String directory = "hibernated/%s/%s".formatted(graph, new Ids(core.environment()).body());
+        var files = new ArchiveFiles(core.egress().archive().open(directory));
+        // an unreachable bucket must leave no row that an erasure would wait for
+        var _ = files.location().list();
+        var unused =
+                store.transact(tx -> {
+                    requireIdle(tx, graph);
+                    return Hibernation.UNUSED.put(
+                            tx, directory, new Hibernation.Unused(graph.value(), store.time()));
+                });
+        var sums = new ArrayList<String>();
+        Consumer<byte[]> upload =
+                page -> {
+                    steps.progress().at(sums.size(), "pages");
+                    if (sums.size() + 1 >= Location.FILES_MAX) {
+                        throw awake(graph, "it has more than %,d pages".formatted(sums.size()));
+                    }
+                    files.write(String.valueOf(sums.size()), page);
+                    sums.add(ArchiveFiles.sha256(page));
+                };
+        try (Transfers.Export export = transfers.export(List.of(extent))) {
+            var _ = export.pass(upload);
+            Outline outline = outlines.apply(core.graphs().entry(graph));
+            byte[] history = store.transact(tx -> transfers.history(tx, extent));
+            upload.accept(history);
+            byte[] index = String.join("\n", sums).getBytes(US_ASCII);
+            files.write(Hibernation.INDEX, index);
+            store.transact(tx -> {
+                requireIdle(tx, graph);
+                // the pass covers the writes up to this snapshot, and the validation all later ones
+                extent.ranges().forEach(tx::addReadConflict);
+                var _ =
+                        export.pass(_ -> {
+                            throw awake(graph, "it was written meanwhile");
+                        });
+                if (!Arrays.equals(history, transfers.history(tx, extent))
+                        || !Hibernation.UNUSED.find(tx, directory).equals(Optional.of(unused))) {
+                    throw awake(graph, "its history was changed meanwhile");
+                }
+                transfers.hide(tx, extent);
+                Hibernation.UNUSED.delete(tx, directory);
+                return Hibernation.SLEEPERS.put(
+                        tx,
+                        graph.value(),
+                        new Hibernation.Sleeper(
+                                directory,
+                                ArchiveFiles.sha256(index),
+                                Hibernation.DROPPING,
+                                outline));
+            });
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.hedgerow.automation;
+
+import dev.hedgerow.api.Automation;
+import dev.hedgerow.api.AutomationEndpoints;
+import dev.hedgerow.api.AutomationEndpoints.OfSchedule;
+import dev.hedgerow.api.AutomationEndpoints.OfWebhook;
+import dev.hedgerow.api.AutomationEndpoints.PutScheduleRequest;
+import dev.hedgerow.api.AutomationEndpoints.PutWebhookRequest;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.rest.OperationViews;
+import dev.hedgerow.operations.Schedule;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Routes that queue operations, and that manage schedules and webhooks. */
+final class AutomationRoutes {
+
+    private final AutomationUseCases automation;
+
+    AutomationRoutes(AutomationUseCases automation) {
+        this.automation = automation;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(AutomationEndpoints.START_OPERATIONS, this::start)
+                        .needs(AccessLevel.WRITE, "start operations"),
+                Route.of(AutomationEndpoints.LIST_SCHEDULES, this::schedules),
+                Route.of(AutomationEndpoints.PUT_SCHEDULE, this::putSchedule)
+                        .needs(AccessLevel.ADMINISTER, "change a schedule"),
+                Route.of(AutomationEndpoints.DELETE_SCHEDULE, this::deleteSchedule),
+                Route.of(
+                        AutomationEndpoints.PAUSE_SCHEDULE,
+                        (call, request) -> pause(call, request, true)),
+                Route.of(
+                        AutomationEndpoints.RESUME_SCHEDULE,
+                        (call, request) -> pause(call, request, false)),
+                Route.of(AutomationEndpoints.LIST_WEBHOOKS, (call, _) -> webhooks(call)),
+                Route.of(AutomationEndpoints.PUT_WEBHOOK, this::putWebhook)
+                        .needs(AccessLevel.ADMINISTER, "change a webhook"),
+                Route.of(AutomationEndpoints.DELETE_WEBHOOK, this::deleteWebhook),
+                Route.of(AutomationEndpoints.TEST_WEBHOOK, this::testWebhook));
+    }
+
+    private Operation.Page start(Call call, Automation.StartOperations body) {
+        var tasks = body.tasks().stream().map(AutomationRoutes::task).toList();
+        return new Operation.Page(
+                automation.start(call.principal(), tasks, call.key()).stream()
+                        .map(OperationViews::seen)
+                        .toList(),
+                Optional.empty());
+    }
+
+    private static AutomationUseCases.Task task(Automation.Task task) {
+        var parsed =
+                new AutomationUseCases.Task(
+                        task.name().orElse(task.action()),
+                        task.action(),
+                        task.graph(),
+                        Parameters.branch(task.branch()),
+                        task.runsAfter().orElse(List.of()),
+                        task.dependsOn().orElse(List.of()),
+                        task.maxWaitMs().map(Duration::ofMillis).orElse(Duration.ofDays(1)));
+        if (task.maxWaitMs().isPresent() && parsed.prerequisites().findAny().isEmpty()) {
+            throw Call.invalid("A maximum wait needs 'runsAfter' or 'dependsOn'");
+        }
+        return parsed;
+    }
+
+    private Automation.Schedules schedules(Call call, OfGraph request) {
+        return new Automation.Schedules(
+                automation.schedules(call.principal(), request.graph()).stream()
+                        .map(AutomationRoutes::view)
+                        .toList());
+    }
+
+    private Automation.Schedule putSchedule(Call call, PutScheduleRequest request) {
+        var body = request.body();
+        if (body.zone().isPresent() && body.cron().isEmpty()) {
+            throw Call.invalid("Only a cron expression has a zone");
+        }
+        var wanted =
+                new AutomationUseCases.ScheduleRequest(
+                        body.action(),
+                        Parameters.branch(body.branch()),
+                        body.everyMs().map(Duration::ofMillis),
+                        body.cron()
+                                .map(cron -> new Schedule.Cron(cron, body.zone().orElse("UTC"))));
+        return view(
+                automation.putSchedule(call.principal(), request.graph(), request.name(), wanted));
+    }
+
+    private Automation.Schedule deleteSchedule(Call call, OfSchedule request) {
+        return view(automation.deleteSchedule(call.principal(), request.graph(), request.name()));
+    }
+
+    private Automation.Schedule pause(Call call, OfSchedule request, boolean paused) {
+        return view(
+                automation.pauseSchedule(
+                        call.principal(), request.graph(), request.name(), paused));
+    }
+
+    private Automation.Webhooks webhooks(Call call) {
+        return new Automation.Webhooks(
+                automation.webhooks(call.principal()).stream()
+                        .map(AutomationRoutes::view)
+                        .toList());
+    }
+
+    private Automation.Webhook putWebhook(Call call, PutWebhookRequest request) {
+        var body = request.body();
+        var subscription =
+                new AutomationUseCases.Subscription(body.events(), body.graph(), body.branch());
+        return view(
+                automation.putWebhook(call.principal(), request.name(), body.url(), subscription));
+    }
+
+    private Automation.Webhook deleteWebhook(Call call, OfWebhook request) {
+        return view(automation.deleteWebhook(call.principal(), request.name()));
+    }
+
+    private Operation testWebhook(Call call, OfWebhook request) {
+        return OperationViews.seen(
+                automation.testWebhook(call.principal(), request.name(), call.key()));
+    }
+
+    private static Automation.Schedule view(AutomationUseCases.ScheduleDetails details) {
+        Schedule schedule = details.schedule();
+        Schedule.ScheduleState state = schedule.course();
+        return new Automation.Schedule(
+                details.graph(),
+                details.name(),
+                details.action(),
+                JsonMapper.shared()
+                        .readTree(schedule.job().request())
+                        .path("branch")
+                        .stringValueOpt(),
+                schedule.plan().every().map(Duration::toMillis),
+                schedule.plan().cron().map(Schedule.Cron::expression),
+                schedule.plan().cron().map(Schedule.Cron::zone),
+                state.paused(),
+                state.paused() ? Optional.empty() : Optional.of(state.next()),
+                state.failures(),
+                schedule.job().origin().actor(),
+                details.last().map(OperationViews::withoutSteps));
+    }
+
+    private static Automation.Webhook view(AutomationUseCases.WebhookDetails details) {
+        var subscription = details.subscription();
+        return new Automation.Webhook(
+                details.name(),
+                details.origin(),
+                subscription.events(),
+                subscription.graph(),
+                subscription.branch(),
+                details.secret(),
+                details.last().map(OperationViews::withoutSteps));
+    }
+}

@@ -1,0 +1,443 @@
+package dev.hedgerow.automation;
+
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Actions;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.EventType;
+import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.egress.HttpSockets;
+import dev.hedgerow.egress.Secrets;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Schedule;
+import dev.hedgerow.operations.Schedules;
+import dev.hedgerow.store.Reader;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Queues operations that wait for each other, and manages schedules and webhooks. These outlive the
+ * token that created them, so they need the right to administer.
+ */
+final class AutomationUseCases {
+    private static final int TASKS_MAX = 100;
+    private static final int SCHEDULES_MAX = 20;
+    private static final int FAILURES_MAX = 10;
+    private static final int URL_MAX = 2_000;
+    private static final int KEY_BYTES = 32;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+    private final Core core;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor once;
+    private final OperationUseCases operations;
+    private final Actions actions;
+    private final Schedules schedules;
+
+    AutomationUseCases(
+            Core core,
+            Authorizer authorizer,
+            IdempotentExecutor once,
+            OperationUseCases operations,
+            Actions actions) {
+        this.core = core;
+        this.authorizer = authorizer;
+        this.once = once;
+        this.operations = operations;
+        this.actions = actions;
+        this.schedules = new Schedules(core.operations());
+    }
+
+    /**
+     * An action to queue. Its prerequisites are names of tasks of the same request, or ids of
+     * operations.
+     */
+    public record Task(
+            String name,
+            String action,
+            String graph,
+            String branch,
+            List<String> runsAfter,
+            List<String> dependsOn,
+            Duration maxWait) {
+        public Task {
+            requireName("task", name);
+            if (runsAfter.size() + dependsOn.size() > TASKS_MAX) {
+                throw invalid(
+                        "The task '%s' has more than %d prerequisites".formatted(name, TASKS_MAX));
+            }
+            runsAfter = List.copyOf(runsAfter);
+            dependsOn = List.copyOf(dependsOn);
+        }
+
+        public Stream<String> prerequisites() {
+            return Stream.concat(runsAfter.stream(), dependsOn.stream());
+        }
+    }
+
+    /** Queues all tasks or none. Returns their operations, in the same order. */
+    public List<OperationUseCases.OperationDetails> start(
+            Principal principal, List<Task> tasks, Optional<String> key) {
+        if (tasks.isEmpty() || tasks.size() > TASKS_MAX) {
+            throw invalid("A request has 1 to %d tasks, not %d".formatted(TASKS_MAX, tasks.size()));
+        }
+        var jobs = new LinkedHashMap<Task, Actions.Job<?>>();
+        TaskOrder.of(tasks)
+                .forEach(task ->
+                        jobs.put(
+                                task,
+                                actions.job(
+                                        principal, task.action(), task.graph(), task.branch())));
+        List<String> names = tasks.stream().map(Task::name).toList();
+        var ids = new HashMap<String, OperationId>();
+        for (String other :
+                tasks.stream()
+                        .flatMap(Task::prerequisites)
+                        .distinct()
+                        .filter(name -> !names.contains(name))
+                        .toList()) {
+            if (!other.startsWith("op_")) {
+                throw invalid(
+                        "'%.64s' is neither a task of this request nor the id of an operation"
+                                .formatted(other));
+            }
+            ids.put(other, operations.show(principal, new OperationId(other)).operation().id());
+        }
+        String made =
+                once.execute(
+                                principal,
+                                key,
+                                "start " + tasks,
+                                tx -> {
+                                    jobs.forEach((task, job) ->
+                                            ids.put(
+                                                    task.name(),
+                                                    job.enqueue(
+                                                            tx,
+                                                            core.operations(),
+                                                            origin(principal, task, ids))));
+                                    return resolve(names, ids).stream()
+                                            .map(OperationId::value)
+                                            .collect(Collectors.joining(" "));
+                                })
+                        .text();
+        return Stream.of(made.split(" ", -1))
+                .map(id -> operations.show(principal, new OperationId(id)))
+                .toList();
+    }
+
+    private static Origin origin(Principal principal, Task task, Map<String, OperationId> ids) {
+        return principal
+                .origin()
+                .after(
+                        new Origin.Prerequisites(
+                                resolve(task.runsAfter(), ids),
+                                resolve(task.dependsOn(), ids),
+                                task.maxWait()));
+    }
+
+    private static List<OperationId> resolve(List<String> names, Map<String, OperationId> ids) {
+        return names.stream().map(name -> Objects.requireNonNull(ids.get(name))).toList();
+    }
+
+    /** A schedule with the names that its user knows. */
+    public record ScheduleDetails(
+            String graph,
+            String name,
+            String action,
+            Schedule schedule,
+            Optional<Operation> last) {}
+
+    /** What a schedule does, and when. */
+    public record ScheduleRequest(
+            String action, String branch, Optional<Duration> every, Optional<Schedule.Cron> cron) {}
+
+    public List<ScheduleDetails> schedules(Principal principal, String graph) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "list schedules", graph);
+        try (var now = core.store().snapshot()) {
+            return schedules.group(now, open.id().value()).stream()
+                    .map(each -> details(open, each))
+                    .toList();
+        }
+    }
+
+    /** Creates or replaces a schedule. It skips a run while the previous one is in flight. */
+    public ScheduleDetails putSchedule(
+            Principal principal, String graph, String name, ScheduleRequest request) {
+        Graph open = scheduled(principal, graph);
+        String stored = storedName(open, name);
+        Actions.Job<?> job =
+                actions.job(principal, request.action(), open.id().value(), request.branch());
+        var plan =
+                new Schedule.Plan(
+                        request.every(), request.cron(), Schedule.Overlap.SKIP, FAILURES_MAX);
+        var origin = principal.origin();
+        Schedule made =
+                core.store()
+                        .transact(tx -> {
+                            // conflicts with the deletion of the graph
+                            var _ = core.graphs().entry(tx, open.id());
+                            Schedule schedule = job.schedule(tx, schedules, stored, plan, origin);
+                            requireAtMost(
+                                    schedules.group(tx, open.id().value()).size(),
+                                    SCHEDULES_MAX,
+                                    "A graph has at most %d schedules; delete one");
+                            return schedule;
+                        });
+        return details(open, made);
+    }
+
+    public ScheduleDetails pauseSchedule(
+            Principal principal, String graph, String name, boolean paused) {
+        Graph open = scheduled(principal, graph);
+        String stored = schedule(open, name).name();
+        return details(open, paused ? schedules.pause(stored) : schedules.resume(stored));
+    }
+
+    public ScheduleDetails deleteSchedule(Principal principal, String graph, String name) {
+        Graph open = scheduled(principal, graph);
+        Schedule schedule = schedule(open, name);
+        schedules.remove(schedule.name());
+        return details(open, schedule);
+    }
+
+    private Graph scheduled(Principal principal, String graph) {
+        authorizer.checkAllBranches(principal, "change a schedule");
+        return authorizer.branch(principal, "change a schedule", graph, Branch.MAIN);
+    }
+
+    private Schedule schedule(Graph graph, String name) {
+        return schedules
+                .find(storedName(graph, name))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "The graph '%s' has no schedule '%s'"
+                                        .formatted(graph.entry().name(), name)));
+    }
+
+    private static String storedName(Graph graph, String name) {
+        requireName("schedule", name);
+        return graph.id().value() + "/" + name;
+    }
+
+    private ScheduleDetails details(Graph graph, Schedule schedule) {
+        return new ScheduleDetails(
+                graph.entry().name(),
+                schedule.name().substring(schedule.name().indexOf('/') + 1),
+                actions.nameOf(schedule.job().kind()),
+                schedule,
+                schedule.course().last().flatMap(core.operations()::find));
+    }
+
+    /**
+     * @param graph empty for all graphs of the tenant
+     * @param branch whose commits are events; main if empty
+     */
+    public record Subscription(
+            List<String> events, Optional<String> graph, Optional<String> branch) {}
+
+    /**
+     * @param origin scheme, host and port of its URL
+     * @param secret only when it has just been created
+     */
+    public record WebhookDetails(
+            String name,
+            String origin,
+            Subscription subscription,
+            Optional<String> secret,
+            Optional<Operation> last) {}
+
+    public List<WebhookDetails> webhooks(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list webhooks");
+        try (var now = core.store().snapshot()) {
+            return Webhook.all(now, principal.tenant()).stream()
+                    .map(each -> details(each, Optional.empty()))
+                    .toList();
+        }
+    }
+
+    /**
+     * Creates or replaces a webhook, with a new secret. Queued deliveries use the new URL and
+     * secret.
+     */
+    public WebhookDetails putWebhook(
+            Principal principal, String name, String url, Subscription subscription) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change a webhook");
+        requireName("webhook", name);
+        String origin = allowedOrigin(url);
+        List<EventType> events =
+                subscription.events().stream().map(EventType::of).distinct().toList();
+        Optional<Graph> graph =
+                subscription
+                        .graph()
+                        .map(each ->
+                                authorizer.graph(
+                                        principal, AccessLevel.READ, "read a graph", each));
+        Optional<String> branch = branch(subscription, events);
+        Optional<CommitTimestamp> head = branch.map(each -> graph.orElseThrow().head(each));
+        var random = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(random);
+        String key = Base64.getEncoder().encodeToString(random);
+        Secrets secrets = core.egress().secrets();
+        Webhook made =
+                core.store()
+                        .transact(tx -> {
+                            Optional<Webhook> old = Webhook.find(tx, principal.tenant(), name);
+                            requireAtMost(
+                                    Webhook.all(tx, principal.tenant()).size()
+                                            + (old.isEmpty() ? 1 : 0),
+                                    Webhook.TENANT_MAX,
+                                    "A tenant has at most %d webhooks; delete one");
+                            var webhook =
+                                    new Webhook(
+                                            old.map(Webhook::id)
+                                                    .orElseGet(new Ids(core.environment())::body),
+                                            principal.tenant(),
+                                            name,
+                                            origin,
+                                            secrets.seal(url),
+                                            secrets.seal(key),
+                                            events,
+                                            graph.map(each -> each.id().value()),
+                                            branch);
+                            // conflicts with a move of the graph
+                            graph.ifPresent(each -> core.graphs().entry(tx, each.id()));
+                            webhook.put(tx, head);
+                            return webhook;
+                        });
+        return details(made, Optional.of("whsec_" + key));
+    }
+
+    private static Optional<String> branch(Subscription subscription, List<EventType> events) {
+        if (events.isEmpty()) {
+            throw invalid("A webhook needs at least one event");
+        }
+        boolean commits = events.contains(EventType.BRANCH_COMMITTED);
+        if (commits ? subscription.graph().isEmpty() : subscription.branch().isPresent()) {
+            throw invalid(
+                    "The event branch.committed needs a graph, and no other event takes a branch");
+        }
+        return commits ? Optional.of(subscription.branch().orElse(Branch.MAIN)) : Optional.empty();
+    }
+
+    private String allowedOrigin(String text) {
+        try {
+            var url = new URI(text);
+            if (text.length() <= URL_MAX
+                    && text.matches("https?://.*")
+                    && url.getHost() != null
+                    && url.getUserInfo() == null) {
+                var _ = HttpSockets.resolve(url, core.egress().webhookHosts());
+                return url.getScheme() + "://" + url.getRawAuthority();
+            }
+        } catch (URISyntaxException _) {
+            // reported below, without the URL
+        } catch (UnknownHostException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.INVALID_REQUEST,
+                    "The host of the webhook has no address: " + e.getMessage());
+        }
+        throw invalid(
+                "The URL of a webhook begins with http:// or https://, and has no user and at most %d characters"
+                        .formatted(URL_MAX));
+    }
+
+    /** Queues the event {@code webhook.test}. */
+    public OperationUseCases.OperationDetails testWebhook(
+            Principal principal, String name, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "test a webhook");
+        var made =
+                once.execute(
+                        principal,
+                        key,
+                        "test webhook " + name,
+                        tx ->
+                                new Outbox(core)
+                                        .send(
+                                                tx,
+                                                webhook(tx, principal, name),
+                                                Optional.empty(),
+                                                "webhook.test",
+                                                Map.of())
+                                        .value());
+        return operations.show(principal, new OperationId(made.text()));
+    }
+
+    public WebhookDetails deleteWebhook(Principal principal, String name) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "delete a webhook");
+        Webhook deleted =
+                core.store()
+                        .transact(tx -> {
+                            Webhook webhook = webhook(tx, principal, name);
+                            webhook.delete(tx);
+                            return webhook;
+                        });
+        return details(deleted, Optional.empty());
+    }
+
+    private static Webhook webhook(Reader reader, Principal principal, String name) {
+        requireName("webhook", name);
+        return Webhook.find(reader, principal.tenant(), name)
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND, "There is no webhook '%s'".formatted(name)));
+    }
+
+    private WebhookDetails details(Webhook webhook, Optional<String> secret) {
+        var subscription =
+                new Subscription(
+                        webhook.events().stream().map(EventType::word).toList(),
+                        webhook.graph().map(id -> authorizer.name(new GraphId(id)).orElse(id)),
+                        webhook.branch());
+        return new WebhookDetails(
+                webhook.name(),
+                webhook.origin(),
+                subscription,
+                secret,
+                core.operations().latest(webhook.target()));
+    }
+
+    private static void requireName(String of, String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw invalid(
+                    "'%.80s' is not a name of a %s: use up to 64 letters, digits, '-' and '_'"
+                            .formatted(name, of));
+        }
+    }
+
+    private static void requireAtMost(int count, int max, String sentence) {
+        if (count > max) {
+            throw HedgerowException.of(Failure.LIMIT_EXCEEDED, sentence.formatted(max));
+        }
+    }
+
+    private static HedgerowException invalid(String sentence) {
+        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+    }
+}

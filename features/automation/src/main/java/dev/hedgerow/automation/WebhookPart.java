@@ -1,0 +1,102 @@
+package dev.hedgerow.automation;
+
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.egress.Secrets;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.State;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The webhooks that are limited to a graph. Their state is {@code ((webhook, announced commit)…)}.
+ */
+record WebhookPart(Operations operations, Secrets secrets) implements GraphPart, GraphPart.State {
+    @Override
+    public String name() {
+        return "webhooks";
+    }
+
+    @Override
+    public List<KeyRange> keys(GraphId graph) {
+        return List.of();
+    }
+
+    private static Stream<Webhook> of(Reader reader, CatalogEntry graph) {
+        return Webhook.all(reader, graph.tenant()).stream()
+                .filter(each -> each.graph().equals(Optional.of(graph.id().value())));
+    }
+
+    @Override
+    public void remove(Transaction tx, CatalogEntry graph) {
+        of(tx, graph).forEach(each -> each.delete(tx));
+    }
+
+    @Override
+    public Optional<String> needsAwake(Reader reader, CatalogEntry graph) {
+        return of(reader, graph)
+                .filter(each -> each.branch().isPresent())
+                .findAny()
+                .map(_ -> "a webhook watches its commits");
+    }
+
+    @Override
+    public Optional<State> state() {
+        return Optional.of(this);
+    }
+
+    /** A queued delivery would end without its webhook. */
+    @Override
+    public boolean isBusy(Reader reader, CatalogEntry graph) {
+        return of(reader, graph).anyMatch(each -> operations.inFlight(reader, each.target()));
+    }
+
+    @Override
+    public Tuple export(Reader reader, CatalogEntry graph) {
+        return Tuple.ofAll(
+                of(reader, graph)
+                        .map(each ->
+                                Tuple.of(
+                                        each.withSecrets(secrets::open).encode(),
+                                        each.announced(reader).orElse(null)))
+                        .toList());
+    }
+
+    @Override
+    public Tuple accept(Reader reader, CatalogEntry graph, Tuple exported) {
+        var sealed = new ArrayList<Tuple>();
+        for (int i = 0; i < exported.size(); i++) {
+            Webhook webhook = Webhook.decode(exported.tuple(i).bytes(0));
+            if (Webhook.find(reader, graph.tenant(), webhook.name()).isPresent()
+                    || Webhook.all(reader, graph.tenant()).size() + exported.size()
+                            > Webhook.TENANT_MAX) {
+                throw HedgerowException.of(
+                        Failure.ALREADY_EXISTS,
+                        "The destination has a webhook '%s' already, or too many: delete one"
+                                .formatted(webhook.name()));
+            }
+            sealed.add(
+                    Tuple.of(
+                            webhook.withSecrets(secrets::seal).encode(), exported.tuple(i).get(1)));
+        }
+        return Tuple.ofAll(sealed);
+    }
+
+    @Override
+    public void install(Transaction tx, CatalogEntry graph, Tuple accepted) {
+        for (int i = 0; i < accepted.size(); i++) {
+            Tuple row = accepted.tuple(i);
+            Webhook.decode(row.bytes(0))
+                    .put(tx, row.isNull(1) ? Optional.empty() : Optional.of(row.stamp(1)));
+        }
+    }
+}

@@ -1,0 +1,406 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.LostCommits;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/** Lists branches, tags and history; creates, reverts and deletes branches and tags. */
+public final class BranchUseCases {
+    /** The maximum number of branches whose changes are signalled. */
+    private static final int WATCHED_MAX = 1_000;
+
+    /** Every merge reads the rows of all tags. */
+    private static final Branch.Quota TAGS = new Branch.Quota(10_000, 5_000);
+
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor idempotentExecutor;
+    private final Branch.Quota quota;
+    private volatile Optional<ReviewLog> reviews = Optional.empty();
+
+    BranchUseCases(
+            Engine engine,
+            Authorizer authorizer,
+            IdempotentExecutor idempotentExecutor,
+            Quotas quotas) {
+        this.quota = new Branch.Quota(quotas.tenant().branches(), quotas.token().branches());
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.idempotentExecutor = idempotentExecutor;
+    }
+
+    /** A deleted branch and its last commit. */
+    public record DeletedBranch(String graph, String branch, CommitTimestamp head) {}
+
+    public Branch create(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress from,
+            Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a branch", graph);
+        authorizer.checkBranch(principal, "create a branch", name);
+        var rules = new Branch.Rules(false, false, principal.scope().branches().isPresent());
+        Optional<IdempotencyKey> once = idempotency(principal, key);
+        return open.createBranch(
+                new CreateBranch(name, from, principal.actor(), rules, once), quota);
+    }
+
+    /** The branches after the given one, ordered by name. */
+    public List<Branch> list(Principal principal, String graph, Optional<String> after, int limit) {
+        return authorizer
+                .graph(principal, AccessLevel.READ, "list branches", graph)
+                .branches(after, limit);
+    }
+
+    /**
+     * A branch with its relation to its parent and to the caller.
+     *
+     * @param ahead the number of commits that the parent does not contain, at most 1,000
+     * @param behind the number of commits of the parent that the branch does not contain
+     * @param last its newest commit
+     * @param mayWrite whether the caller may commit to the branch
+     * @param mayMerge whether the caller may merge reviews into the branch
+     */
+    public record BranchDetails(
+            Branch branch,
+            CommitTimestamp head,
+            int ahead,
+            int behind,
+            Optional<Commit> last,
+            boolean mayWrite,
+            boolean mayMerge,
+            Optional<Operation> lastOperation) {}
+
+    public BranchDetails details(Principal principal, String graph, Branch branch) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a branch", graph);
+        boolean mayMerge = Authorizer.mayWrite(principal, branch);
+        // a branch that starts at a tag can outlive its parent
+        Optional<String> parent = branch.parent().filter(name -> open.findBranch(name).isPresent());
+        return new BranchDetails(
+                branch,
+                open.head(branch.name()),
+                parent.map(name -> open.missingCommits(name, branch.name())).orElse(0),
+                parent.map(name -> open.missingCommits(branch.name(), name)).orElse(0),
+                open.log(branch.name(), Optional.empty(), 1).stream().findFirst(),
+                mayMerge && authorizer.mayCommit(principal, open, branch.name()),
+                mayMerge,
+                engine.operations()
+                        .latest(RequestOperation.target(open.id().value(), branch.name()))
+                        // not that of a deleted branch with the same name
+                        .filter(last ->
+                                last.created().toEpochMilli()
+                                        >= branch.created().instant().toEpochMilli()));
+    }
+
+    /**
+     * Sets whether only merges of reviews change a branch.
+     *
+     * @param selfMerge whether authors may merge their own reviews into it
+     * @throws HedgerowException FORBIDDEN without the right to administer
+     */
+    public BranchDetails protect(
+            Principal principal,
+            String graph,
+            String name,
+            boolean protect,
+            boolean selfMerge,
+            Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "protect a branch", graph);
+        var _ = authorizer.branch(principal, "protect a branch", graph, name);
+        if (selfMerge && !protect) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "'allowSelfMerge' is an exception from the protection of a branch: protect '%s' too"
+                            .formatted(name));
+        }
+        var _ =
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "protect %s %s %s %s"
+                                        .formatted(open.id(), name, protect, selfMerge),
+                                tx -> {
+                                    open.protect(tx, name, protect, selfMerge);
+                                    return name;
+                                });
+        return details(principal, graph, open.branch(name));
+    }
+
+    /** Deletes a branch, and closes the reviews from and into it. */
+    public DeletedBranch delete(
+            Principal principal, String graph, String name, Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "delete a branch", graph);
+
+        IdempotentExecutor.IdempotentResult idempotentResult =
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "delete branch %s %s".formatted(open.id(), name),
+                                tx -> {
+                                    var _ =
+                                            authorizer.change(
+                                                    principal,
+                                                    "delete a branch",
+                                                    open.id().value(),
+                                                    name);
+                                    String head = open.head(name).toString();
+                                    engine.deleteBranch(tx, open, name, principal.actor());
+                                    return head;
+                                });
+        engine.freeBranch(open, name);
+        return new DeletedBranch(
+                open.entry().name(), name, GraphUseCases.commit(idempotentResult.text()));
+    }
+
+    /** Tags a view. A token with a branch prefix can use only names with this prefix. */
+    public Branch.Tag createTag(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress at,
+            String message,
+            Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a tag", graph);
+        authorizer.checkBranch(principal, "create a tag", name);
+        var request = CreateBranch.of(name, principal.actor()).from(at);
+        var _ =
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "tag %s %s %s\n%s".formatted(open.id(), name, at, message),
+                                tx -> {
+                                    open.createTag(tx, request, message, TAGS);
+                                    return name;
+                                });
+        return open.tag(name);
+    }
+
+    /** The tags after the given one, ordered by name. */
+    public List<Branch.Tag> tags(
+            Principal principal, String graph, Optional<String> after, int limit) {
+        return authorizer.graph(principal, AccessLevel.READ, "list tags", graph).tags(after, limit);
+    }
+
+    /**
+     * Deletes a tag. Its commit can then become unreadable, so this needs the right to administer.
+     *
+     * @return its commit
+     */
+    public CommitTimestamp deleteTag(
+            Principal principal, String graph, String name, Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "delete a tag", graph);
+        authorizer.checkBranch(principal, "delete a tag", name);
+        var deleted =
+                idempotentExecutor
+                        .of(open.id())
+                        .execute(
+                                principal,
+                                key,
+                                "delete tag %s %s".formatted(open.id(), name),
+                                tx -> open.deleteTag(tx, name).commit().toString());
+        open.purgeDeletedBranches();
+        return GraphUseCases.commit(deleted.text());
+    }
+
+    /**
+     * A request to revert a branch to the nodes and edges that it had earlier.
+     *
+     * @param at a commit, a tag, or a time in the form that view addresses accept
+     * @param message may be empty
+     */
+    public record RevertTo(
+            String branch,
+            String at,
+            Optional<CommitTimestamp> ifHead,
+            String message,
+            Optional<String> key) {
+        /** An unknown commit is an error, and not the state at its timestamp. */
+        private ViewAddress address() {
+            return !at.isEmpty() && Character.isLetter(at.charAt(0))
+                    ? ViewAddress.parse(at)
+                    : ViewAddress.parse(branch + "@" + at);
+        }
+    }
+
+    /**
+     * Reverts a branch to an earlier state as one commit.
+     *
+     * @param progress an exception from it ends a large revert, and nothing is written
+     */
+    public RowUseCases.NamedResult revertTo(
+            Principal principal, String graph, RevertTo revert, MergeRequest.Progress progress) {
+        Graph open = authorizer.commit(principal, "revert", graph, revert.branch());
+
+        var request = request(principal, revert);
+        var reverted =
+                RequestOperation.runIfLarge(
+                        engine.operations(),
+                        principal.origin(),
+                        "revert",
+                        open,
+                        revert.branch(),
+                        run ->
+                                engine.charged(
+                                                principal.account(),
+                                                () -> open.revertTo(request, run.and(progress)))
+                                        .orThrow());
+
+        return new RowUseCases.NamedResult(open.entry().name(), revert.branch(), reverted);
+    }
+
+    /** Previews a revert. Writes nothing. */
+    public RowUseCases.NamedPreview previewRevertTo(
+            Principal principal, String graph, RevertTo revert) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a revert", graph);
+        return new RowUseCases.NamedPreview(
+                open.entry().name(),
+                revert.branch(),
+                engine.charged(
+                        principal.account(),
+                        () -> open.previewRevertTo(request(principal, revert))));
+    }
+
+    private MergeRequest.RevertTo request(Principal principal, RevertTo revert) {
+        return new MergeRequest.RevertTo(
+                revert.branch(),
+                revert.address(),
+                revert.ifHead(),
+                revert.message(),
+                principal.actor(),
+                idempotency(principal, revert.key()));
+    }
+
+    private Optional<IdempotencyKey> idempotency(Principal principal, Optional<String> key) {
+        return principal
+                .own(key)
+                .map(text -> new IdempotencyKey(text, engine.environment().clock().instant()));
+    }
+
+    /**
+     * The last changes of a graph's branches and reviews.
+     *
+     * @param branches the head of each branch, by name
+     * @param reviews the commit that changed each of the newest reviews last, by id
+     */
+    public record GraphChanges(
+            String graph,
+            Map<String, CommitTimestamp> branches,
+            Map<String, CommitTimestamp> reviews) {}
+
+    /** Where the reviews of a graph change. */
+    public interface ReviewLog {
+        KeyRange changes(GraphId graph);
+
+        /** The commit that changed each of the newest reviews last, by id. */
+        Map<String, CommitTimestamp> changed(Reader reader, GraphId graph);
+    }
+
+    /** Includes reviews in {@link #changes} and {@link #watch}. */
+    public void include(ReviewLog log) {
+        reviews = Optional.of(log);
+    }
+
+    /** The last commit in the store. Later reads have at least its state. */
+    public CommitTimestamp lastCommitted() {
+        return engine.store().lastCommitted();
+    }
+
+    /** Whether a restore has dropped the commit. */
+    public boolean isLost(CommitTimestamp commit) {
+        try (var now = engine.store().snapshot()) {
+            return LostCommits.restoredTo(now, commit).isPresent();
+        }
+    }
+
+    public GraphChanges changes(Principal principal, String graph) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "watch a graph", graph);
+        var heads = new LinkedHashMap<String, CommitTimestamp>();
+        for (Branch branch : open.branches(Optional.empty(), WATCHED_MAX)) {
+            heads.put(branch.name(), open.head(branch.name()));
+        }
+        try (var now = engine.store().snapshot()) {
+            return new GraphChanges(
+                    open.entry().name(),
+                    heads,
+                    reviews.map(log -> log.changed(now, open.id())).orElse(Map.of()));
+        }
+    }
+
+    /**
+     * Signals changes of operations, and of the branches and reviews of graphs. The caller closes
+     * the watch.
+     */
+    public Store.Watch watch(Principal principal, List<String> graphs) {
+        var ranges = new ArrayList<KeyRange>();
+        ranges.add(engine.operations().changes());
+        for (String graph : graphs) {
+            Graph open = authorizer.graph(principal, AccessLevel.READ, "watch a graph", graph);
+            ranges.add(open.changes());
+            reviews.ifPresent(log -> ranges.add(log.changes(open.id())));
+        }
+        return engine.store().watch(ranges);
+    }
+
+    /** The newest commit of a branch. */
+    public CommitTimestamp head(Principal principal, String graph, String branch) {
+        return authorizer.graph(principal, AccessLevel.READ, "read a branch", graph).head(branch);
+    }
+
+    /** The commits before the given one, newest first. */
+    public List<Commit> log(
+            Principal principal,
+            String graph,
+            String branch,
+            Optional<CommitTimestamp> before,
+            int limit) {
+        return authorizer
+                .graph(principal, AccessLevel.READ, "read the history", graph)
+                .log(branch, before, limit);
+    }
+
+    /**
+     * Runs the schema change, the load and the review of an import as one operation.
+     *
+     * @param work reports its rows to the consumer, which throws after a cancellation
+     */
+    public <T> T asImport(
+            Principal principal, String graph, String branch, Function<LongConsumer, T> work) {
+        Graph open = authorizer.change(principal, "load rows", graph, branch);
+        return RequestOperation.run(
+                engine.operations(),
+                principal.origin(),
+                "import",
+                open,
+                branch,
+                operation -> work.apply(operation::progress));
+    }
+}

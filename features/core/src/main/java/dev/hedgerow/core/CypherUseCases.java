@@ -1,0 +1,297 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.database.host.Commands;
+import dev.hedgerow.database.host.Dependencies;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.HybridSearch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.Comparison;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.query.QueryAnswer;
+import dev.hedgerow.query.QueryCheck;
+import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.query.QueryStream;
+import dev.hedgerow.query.RunningQueries.RunningQuery;
+import dev.hedgerow.query.SlowQueryLog;
+import dev.hedgerow.query.WriteAccess;
+import dev.hedgerow.store.LostCommits;
+import dev.hedgerow.store.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs queries and the transactions of sessions, lists queries, and cancels them. */
+public final class CypherUseCases {
+
+    private final Authorizer authorizer;
+    private final Queries queries;
+    private final Clock clock;
+    private final Store store;
+
+    private final Commands commands;
+    private final Staleness staleness;
+
+    private final Databases databases;
+    private final Engine engine;
+
+    CypherUseCases(Engine engine, Authorizer authorizer, Databases databases, Staleness staleness) {
+        this.engine = engine;
+        this.databases = databases;
+        this.commands = new Commands(engine.changeRule());
+        this.staleness = staleness;
+        this.authorizer = authorizer;
+        this.queries = engine.queries();
+        this.store = engine.store();
+        this.clock = engine.environment().clock();
+    }
+
+    /** A query result with the name of the graph, and the reasons why it is behind. */
+    public record QueryResponse(String graph, String at, QueryAnswer answer, List<String> behind) {}
+
+    /**
+     * A query with the details of its commit, in case it changes the graph.
+     *
+     * @param at a branch, a commit or a time
+     * @param readOnly whether a query that changes the graph is refused
+     * @param message of the commit
+     * @param key executes the changes at most once
+     */
+    public record Request(
+            String at,
+            QueryRequest query,
+            boolean readOnly,
+            Optional<String> message,
+            Optional<String> key) {}
+
+    /** Runs a query. Changes need the right to write to the branch. */
+    public QueryResponse query(Principal principal, String graph, Request request) {
+        ViewAddress address = ViewAddress.parse(request.at());
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        requireKept(request);
+        var dependencies = new Dependencies(engine, databases.access(principal), open, address);
+        WriteAccess access =
+                branch -> {
+                    if (request.readOnly()) {
+                        throw Commands.readOnly();
+                    }
+                    dependencies.check();
+                    var _ = authorizer.commit(principal, "write with Cypher", graph, branch);
+                    return new WriteAccess.Author(
+                            principal.actor(),
+                            request.message()
+                                    .orElseGet(() ->
+                                            CheckedTransaction.shortened(request.query().text())),
+                            principal
+                                    .own(request.key())
+                                    .map(text -> new IdempotencyKey(text, clock.instant())));
+                };
+        QueryAnswer answer =
+                queries.run(
+                        open,
+                        engine.past(open, address),
+                        request.query().chargedTo(principal.account()),
+                        access);
+        answer.command()
+                .ifPresent(command -> {
+                    if (principal.scope().queries().isPresent()) {
+                        // only a row that was written past the checks of saving has such a text
+                        throw HedgerowException.of(
+                                Failure.FORBIDDEN,
+                                "A stored query cannot change indexes, constraints or databases");
+                    }
+                    boolean mayWrite = !request.readOnly() && request.query().merged().isEmpty();
+                    var _ =
+                            commands.execute(
+                                    new Commands.Call(
+                                            databases.access(principal), open, address, mayWrite),
+                                    command);
+                });
+        return new QueryResponse(
+                open.entry().name(),
+                request.at(),
+                answer,
+                staleness.of(open, address, answer.commit()));
+    }
+
+    /**
+     * Searches by words and by meaning, with the right to query.
+     *
+     * @throws HedgerowException INVALID_REQUEST if the graph has nothing to search
+     */
+    public RowSearch.RankedHits search(
+            Principal principal, String graph, ViewAddress at, RowSearch.RankRequest request) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "search", graph);
+        RowSearch.RankedHits hits =
+                HybridSearch.run(
+                        queries, open, engine.past(open, at), request, principal.account());
+        return hits.withWarnings(staleness.of(open, at, hits.version().commit()));
+    }
+
+    /**
+     * Waits until the texts that a query would read now have their computed vectors.
+     *
+     * @throws HedgerowException those of {@link Queries#awaitVectors}
+     */
+    public void awaitVectors(Principal principal, String graph, Request request) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Duration timeout = request.query().limits().timeout();
+        var _ = queries.awaitVectors(open, ViewAddress.parse(request.at()), timeout, true);
+        request.query()
+                .merged()
+                .ifPresent(from ->
+                        queries.awaitVectors(open, new ViewAddress.Head(from), timeout, true));
+    }
+
+    /**
+     * What a session works on.
+     *
+     * @param name as the session calls it
+     */
+    public record Database(String name, Graph graph, ViewAddress at) implements Location {
+        @Override
+        public GraphId id() {
+            return graph.id();
+        }
+    }
+
+    /**
+     * Resolves the database of a session. Its name is an address: {@code graph}, {@code
+     * graph@branch}, {@code graph@co_…} or {@code graph@TIME}.
+     *
+     * <p>No name, and {@code neo4j}, mean the home database: the user's name as an address. For the
+     * user {@code neo4j} that is the only graph of the token, or else the open graph {@code neo4j},
+     * which is created at its first use.
+     *
+     * @throws HedgerowException GRAPH_NOT_FOUND; INVALID_REQUEST for a name that is no address
+     */
+    public Location locate(Principal principal, String user, Optional<String> name) {
+        Location location = databases.locate(principal, user, name);
+        return location instanceof Database found
+                ? new Database(found.name(), found.graph(), engine.past(found.graph(), found.at()))
+                : location;
+    }
+
+    /** Where a database is served. */
+    public sealed interface Location {
+        String name();
+
+        GraphId id();
+    }
+
+    /** A database in another cell. */
+    public record Elsewhere(String name, GraphId id, int cell) implements Location {}
+
+    /** Why the result of a statement is behind its branch or source. */
+    public List<String> behind(Database database, CheckedTransaction.Statement statement) {
+        return staleness.of(database.graph(), database.at(), statement.stream().version().commit());
+    }
+
+    /** Begins a transaction on a database of the caller. */
+    public CheckedTransaction begin(
+            Principal principal, Database database, CheckedTransaction.Settings settings) {
+        return new CheckedTransaction(
+                engine, databases.access(principal), database.graph(), database.at(), settings);
+    }
+
+    /** A later commit does not contain one that a restore has dropped. */
+    private void requireKept(Request request) {
+        request.query()
+                .minCommit()
+                .ifPresent(commit -> {
+                    try (var now = store.snapshot()) {
+                        LostCommits.requireKept(now, commit);
+                    }
+                });
+    }
+
+    /** Finds problems in the text of a query, without running it. */
+    public QueryCheck check(Principal principal, String graph, String at, String cypher) {
+        ViewAddress address = ViewAddress.parse(at);
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        return queries.check(open, engine.past(open, address), cypher, principal.account());
+    }
+
+    /** A query that sends its rows while it runs, with the name of the graph. */
+    public record QueryRows(String graph, String at, QueryStream stream, List<String> behind) {}
+
+    /** Prepares a query that sends its rows while it runs; empty for one that changes the graph. */
+    public Optional<QueryRows> stream(Principal principal, String graph, Request request) {
+        ViewAddress address = ViewAddress.parse(request.at());
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        requireKept(request);
+        var dependencies = new Dependencies(engine, databases.access(principal), open, address);
+        Optional<QueryStream> planned =
+                queries.stream(
+                        open,
+                        engine.past(open, address),
+                        request.query().chargedTo(principal.account()));
+        planned.ifPresent(stream -> dependencies.add(stream.version().epoch()));
+        return planned.map(stream ->
+                new QueryRows(
+                        open.entry().name(),
+                        request.at(),
+                        stream.checkedBy(dependencies::checkResult),
+                        staleness.of(open, address, stream.version().commit())));
+    }
+
+    /** {@link Dependencies#checkResult} for the versions of a comparison. */
+    public void checkResult(Principal principal, Graph graph, Comparison.Versions versions) {
+        var dependencies =
+                new Dependencies(engine, databases.access(principal), graph, ViewAddress.MAIN);
+        dependencies.add(versions.epoch());
+        dependencies.checkResult();
+    }
+
+    /** The running queries on graphs that the caller may see, the oldest first. */
+    public List<RunningQuery> running(Principal principal) {
+        authorizer.check(principal, AccessLevel.READ, "list queries");
+        return queries.running().list(principal.tenant()).stream()
+                .filter(query -> authorizer.includes(principal, query.graph()))
+                .toList();
+    }
+
+    /** Statistics of the queries that this node has run on graphs that the caller may see. */
+    public List<SlowQueryLog.SlowQuery> slow(Principal principal, SlowQueryLog.Order order) {
+        authorizer.check(principal, AccessLevel.READ, "list queries");
+        return queries.slow().list(principal.tenant(), order).stream()
+                .filter(query -> authorizer.includes(principal, query.graph()))
+                .toList();
+    }
+
+    /** The name of a graph; empty when it was deleted. */
+    public Optional<String> name(GraphId graph) {
+        return authorizer.name(graph);
+    }
+
+    /**
+     * Cancels a query. That of another token needs the right to administer.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException ENTITY_NOT_FOUND when no such query runs
+     */
+    public RunningQuery cancel(Principal principal, String id) {
+        Optional<RunningQuery> found =
+                running(principal).stream().filter(query -> query.id().equals(id)).findFirst();
+        found.ifPresent(query -> checkCancel(principal, query));
+        return queries.running().cancel(found.isPresent() ? principal.tenant() : "", id);
+    }
+
+    private void checkCancel(Principal principal, RunningQuery query) {
+        if (!query.owner().equals(principal.account())) {
+            authorizer.check(
+                    principal, AccessLevel.ADMINISTER, "cancel the query of another token");
+        }
+        query.changes()
+                .ifPresent(branch -> {
+                    String graph = query.graph().value();
+                    var _ = authorizer.branch(principal, "cancel this query", graph, branch);
+                });
+    }
+}

@@ -1,0 +1,257 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.Requirements;
+import dev.hedgerow.cells.Router;
+import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.Commands;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Reader;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Graphs and branches under the names of Neo4j's databases. */
+final class Databases {
+    /** The default name of a user and of a database in applications. */
+    private static final String HOME = "neo4j";
+
+    /** Drivers and tools connect to it to check a login, and for commands. */
+    private static final String SYSTEM = "system";
+
+    private static final CellLink.Method<Address, Boolean> EXISTS =
+            new CellLink.Method<>("database.exists", Address.class, Boolean.class);
+    private static final CellLink.Method<Address, String> CREATE =
+            new CellLink.Method<>("database.create", Address.class, String.class);
+
+    private final Authorizer authorizer;
+    private final GraphUseCases graphs;
+    private final BranchUseCases branches;
+
+    private final GraphLocator fleet;
+    private final AccessTokens tokens;
+    private final Supplier<Optional<String>> commitKeys;
+
+    private record Address(Principal principal, String address) {}
+
+    /**
+     * @param commitKeys a new one at each call; empty where no outcome can be unknown
+     */
+    Databases(
+            Authorizer authorizer,
+            GraphLocator fleet,
+            GraphUseCases graphs,
+            BranchUseCases branches,
+            AccessTokens tokens,
+            Supplier<Optional<String>> commitKeys) {
+        this.tokens = tokens;
+        this.commitKeys = commitKeys;
+        this.fleet = fleet;
+        this.authorizer = authorizer;
+        this.graphs = graphs;
+        this.branches = branches;
+        fleet.link().serve(EXISTS, request -> existsHere(request.principal(), request.address()));
+        fleet.link().serve(CREATE, request -> createHere(request.principal(), request.address()));
+    }
+
+    /** See {@link CypherUseCases#locate}. */
+    public CypherUseCases.Location locate(Principal principal, String user, Optional<String> name) {
+        boolean isHome =
+                name.map(text ->
+                                text.equals(HOME) || (text.equals(SYSTEM) && !hasSystem(principal)))
+                        .orElse(true);
+        String address = isHome ? home(principal, user) : name.orElseThrow();
+        ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
+        Optional<Graph> here = find(principal, parsed.graph());
+        if (here.isPresent()) {
+            return new Database(name.orElse(address), here.get(), parsed.view());
+        }
+        Router.Hop owner = fleet.router().owner(principal.tenant(), parsed.graph());
+        if (owner.graph().isEmpty()
+                && parsed.graph().equals(HOME)
+                && principal.right().includes(AccessLevel.WRITE)
+                && principal.scope().isWhole()) {
+            var _ = Commands.create(access(principal), HOME, true);
+            owner = fleet.router().owner(principal.tenant(), HOME);
+        }
+        if (owner.graph().isPresent() && owner.cell() == fleet.link().self()) {
+            return new Database(
+                    name.orElse(address), open(principal, parsed.graph()), parsed.view());
+        }
+        // only the owner knows the name behind an id, which a pattern must match
+        GraphId id =
+                owner.graph()
+                        .filter(found ->
+                                principal.scope().includes(found, parsed.graph())
+                                        || (GraphId.matches(parsed.graph())
+                                                && exists(principal, parsed.graph())))
+                        .orElseThrow(() -> authorizer.missing(principal, parsed.graph()));
+        return new CypherUseCases.Elsewhere(name.orElse(address), id, owner.cell());
+    }
+
+    /** Without the control cell, its last answer for the tenant counts. */
+    private boolean hasSystem(Principal principal) {
+        try {
+            return exists(principal, SYSTEM);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.UNAVAILABLE
+                    || !fleet.directory().wasFree(principal.tenant(), SYSTEM)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private String home(Principal principal, String user) {
+        if (!user.isEmpty() && !user.equals(HOME)) {
+            return user;
+        }
+        return principal
+                .scope()
+                .onlyIds()
+                .filter(some -> some.size() == 1)
+                .flatMap(only ->
+                        authorizer
+                                .name(only.getFirst())
+                                .or(() ->
+                                        Optional.of(only.getFirst().value())
+                                                .filter(_ ->
+                                                        fleet.link().topology().isDistributed())))
+                .orElse(HOME);
+    }
+
+    private Graph open(Principal principal, String graph) {
+        return authorizer.graph(principal, AccessLevel.READ, "query", graph);
+    }
+
+    private Optional<Graph> find(Principal principal, String graph) {
+        try {
+            return Optional.of(open(principal, graph));
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND && e.failure() != Failure.MOVED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the caller sees the graph and branch of an address. */
+    boolean exists(Principal principal, String address) {
+        Router.Hop owner =
+                fleet.router()
+                        .owner(principal.tenant(), ViewAddress.OfGraph.parse(address).graph());
+        return owner.graph().isPresent()
+                && fleet.link().call(owner.cell(), EXISTS, new Address(principal, address));
+    }
+
+    private boolean existsHere(Principal principal, String address) {
+        ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
+        return find(principal, parsed.graph())
+                .flatMap(graph -> graph.findBranch(Commands.branch(parsed)))
+                .isPresent();
+    }
+
+    /** Creates an open graph, or for {@code graph@branch} a branch from the head of main. */
+    private void create(Principal principal, String address) {
+        ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
+        int cell =
+                address.contains("@")
+                        ? fleet.router().owner(principal.tenant(), parsed.graph()).cell()
+                        : choose(principal, address);
+        var _ = fleet.link().call(cell, CREATE, new Address(principal, address));
+    }
+
+    private int choose(Principal principal, String name) {
+        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        return fleet.directory().choose(principal.tenant(), name, Requirements.NONE);
+    }
+
+    private String createHere(Principal principal, String address) {
+        ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
+        if (address.contains("@")) {
+            var _ =
+                    branches.create(
+                            principal,
+                            parsed.graph(),
+                            Commands.branch(parsed),
+                            ViewAddress.MAIN,
+                            Optional.empty());
+        } else {
+            var _ =
+                    graphs.create(
+                            principal,
+                            address,
+                            Schemas.OPEN,
+                            "open.pg",
+                            Requirements.NONE,
+                            Optional.empty());
+        }
+        return address;
+    }
+
+    /** The rights of a token, as the database asks for them. */
+    Access access(Principal principal) {
+        return new TokenAccess(principal);
+    }
+
+    private final class TokenAccess implements Access {
+        private final Principal principal;
+
+        TokenAccess(Principal principal) {
+            this.principal = principal;
+        }
+
+        @Override
+        public Origin origin() {
+            return principal.origin();
+        }
+
+        @Override
+        public String account() {
+            return principal.account();
+        }
+
+        @Override
+        public Optional<String> commitKey() {
+            return principal.own(commitKeys.get());
+        }
+
+        @Override
+        public void checkRead(Reader reader, GraphId graph) {
+            tokens.requireValid(reader, principal);
+            var _ = authorizer.graph(reader, principal, AccessLevel.READ, "query", graph.value());
+        }
+
+        @Override
+        public void checkCommit(GraphId graph, String branch) {
+            var _ = authorizer.commit(principal, "write with Cypher", graph.value(), branch);
+        }
+
+        @Override
+        public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
+            var _ =
+                    authorizer
+                            .change(principal, "change the schema", graph.value(), branch)
+                            .branch(branch);
+            if (addsRule && !principal.right().includes(AccessLevel.ADMINISTER)) {
+                authorizer.checkStorage(principal);
+            }
+        }
+
+        @Override
+        public boolean exists(String address) {
+            return Databases.this.exists(principal, address);
+        }
+
+        @Override
+        public void create(String address) {
+            Databases.this.create(principal, address);
+        }
+    }
+}

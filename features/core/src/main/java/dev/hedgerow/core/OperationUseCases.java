@@ -1,0 +1,262 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.database.host.ApplySchema;
+import dev.hedgerow.database.host.ApplySchemaToGraphs;
+import dev.hedgerow.database.host.ChangeRule;
+import dev.hedgerow.database.host.CompactGraph;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.Erase;
+import dev.hedgerow.database.host.RemoveGraph;
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.Page;
+import dev.hedgerow.operations.Event;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.ProgressReport;
+import dev.hedgerow.operations.RecordedStep;
+import dev.hedgerow.operations.Selection;
+import dev.hedgerow.operations.State;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.store.Store;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+
+/** Lists, watches and cancels operations. */
+public final class OperationUseCases {
+    private static final String CANCEL = "cancel this operation";
+    private static final String RETRY = "run this operation again";
+
+    private final Operations operations;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor idempotentExecutor;
+    private final ApplySchema applySchema;
+    private final ChangeRule changeRule;
+
+    /** The kinds that affect all branches of a graph. */
+    private final Set<String> ofAllBranches =
+            new CopyOnWriteArraySet<>(List.of(RemoveGraph.KIND, Erase.KIND, CompactGraph.KIND));
+
+    OperationUseCases(Engine engine, Authorizer authorizer, IdempotentExecutor idempotentExecutor) {
+        this.applySchema = engine.applySchema();
+        this.changeRule = engine.changeRule();
+        this.operations = engine.operations();
+        this.authorizer = authorizer;
+        this.idempotentExecutor = idempotentExecutor;
+    }
+
+    /**
+     * An operation with its steps and progress.
+     *
+     * @param names of the graphs among its targets, by the target's id; a deleted graph has none
+     * @param blockers the operations for which it waits, as far as the caller can access them
+     */
+    public record OperationDetails(
+            Operation operation,
+            List<RecordedStep> steps,
+            Optional<ProgressReport> progress,
+            Map<String, String> names,
+            List<Operation> blockers) {
+        public OperationDetails {
+            steps = List.copyOf(steps);
+            names = Map.copyOf(names);
+            blockers = List.copyOf(blockers);
+        }
+    }
+
+    /** The operations that the caller can access, newest first. */
+    public Page<OperationDetails> list(
+            Principal principal, Selection selection, Page.Request page) {
+        authorizer.check(principal, AccessLevel.READ, "list operations");
+        return seen(
+                principal,
+                operations.list(
+                        principal.tenant(), selection, each -> isFor(principal, each), page));
+    }
+
+    /** The operations on a target that the caller can access, newest first. */
+    public Page<OperationDetails> history(
+            Principal principal, Target target, Selection selection, Page.Request page) {
+        authorizer.check(principal, AccessLevel.READ, "list operations");
+        return seen(
+                principal,
+                operations.history(target, selection, each -> isFor(principal, each), page));
+    }
+
+    private Page<OperationDetails> seen(Principal principal, Page<Operation> page) {
+        return new Page<>(
+                page.items().stream().map(each -> seen(principal, each)).toList(), page.next());
+    }
+
+    private OperationDetails seen(Principal principal, Operation operation) {
+        return new OperationDetails(
+                operation,
+                operations.steps(operation.id()),
+                operations.progress(operation.id()),
+                names(operation),
+                operation.state() == State.WAITING
+                        ? operations.blockedBy(operation.id()).stream()
+                                .filter(each -> isFor(principal, each))
+                                .toList()
+                        : List.of());
+    }
+
+    private Map<String, String> names(Operation operation) {
+        var names = new TreeMap<String, String>();
+        for (Target target : operation.targets()) {
+            RequestOperation.branchOf(target)
+                    .ifPresent(branch ->
+                            authorizer
+                                    .name(new GraphId(branch.getKey()))
+                                    .ifPresent(name ->
+                                            names.put(
+                                                    target.id(),
+                                                    branch.getValue().equals(Branch.MAIN)
+                                                            ? name
+                                                            : name + "@" + branch.getValue())));
+            if (GraphId.matches(target.id())) {
+                authorizer
+                        .name(new GraphId(target.id()))
+                        .ifPresent(name -> names.put(target.id(), name));
+            }
+        }
+        return names;
+    }
+
+    public OperationDetails show(Principal principal, OperationId id) {
+        authorizer.check(principal, AccessLevel.READ, "read an operation");
+        return seen(principal, require(principal, id));
+    }
+
+    private Operation require(Principal principal, OperationId id) {
+        Operation operation = operations.require(id);
+        if (!isFor(principal, operation)) {
+            throw HedgerowException.of(
+                    Failure.OPERATION_NOT_FOUND, "There is no operation %s".formatted(id));
+        }
+        return operation;
+    }
+
+    /**
+     * Whether the operation belongs to the caller's tenant, and all its targets are in the caller's
+     * scope.
+     */
+    private boolean isFor(Principal principal, Operation operation) {
+        // tables have no tenant: their operations count as those of the node's own
+        String tenant =
+                operation.targets().getFirst().kind().equals("table")
+                        ? AccessTokens.TENANT
+                        : operation.origin().tenant();
+        if (!tenant.equals(principal.tenant())) {
+            return false;
+        }
+        List<GraphId> graphs =
+                operation.targets().stream()
+                        .filter(target -> Set.of("graph", Queries.VECTORS).contains(target.kind()))
+                        .map(target -> new GraphId(target.id()))
+                        .toList();
+        return principal.scope().graphs().isEmpty()
+                || (!graphs.isEmpty()
+                        && graphs.stream()
+                                .allMatch(graphId -> authorizer.includes(principal, graphId)));
+    }
+
+    /** Cancels an operation. This needs the same right as starting it. */
+    public OperationDetails cancel(Principal principal, OperationId id, Optional<String> key) {
+        authorizer.check(principal, AccessLevel.WRITE, CANCEL);
+        Operation operation = require(principal, id);
+        checkStart(principal, CANCEL, operation);
+        if (operation.kind().equals(Erase.KIND) && !operation.state().ended()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "An erasure cannot be cancelled, because it would leave half of the data");
+        }
+        idempotentExecutor.execute(
+                principal,
+                key,
+                "cancel " + id,
+                tx -> operations.cancel(tx, id, principal.actor()).id().value());
+        return seen(principal, require(principal, id));
+    }
+
+    /**
+     * Runs an operation that ended without success again, as a new one. This needs the same right
+     * as starting it.
+     */
+    public OperationDetails retry(Principal principal, OperationId id, Optional<String> key) {
+        authorizer.check(principal, AccessLevel.WRITE, RETRY);
+        checkStart(principal, RETRY, require(principal, id));
+        var origin = principal.origin();
+        String made =
+                idempotentExecutor
+                        .execute(
+                                principal,
+                                key,
+                                "retry " + id,
+                                tx -> operations.retry(tx, id, origin).value())
+                        .text();
+        return seen(principal, require(principal, new OperationId(made)));
+    }
+
+    /**
+     * Lets the administrators of a graph cancel and retry these kinds, and not only those of its
+     * tenant.
+     */
+    public void addGraphKinds(String... kinds) {
+        ofAllBranches.addAll(List.of(kinds));
+    }
+
+    private void checkStart(Principal principal, String action, Operation operation) {
+        Optional<ApplySchema.Request> schema = Operations.request(operation, applySchema);
+        Optional<ChangeRule.Request> rule = Operations.request(operation, changeRule);
+        var branch =
+                operation.targets().stream()
+                        .flatMap(each -> RequestOperation.branchOf(each).stream())
+                        .findFirst();
+        if (rule.isPresent()) {
+            var _ = authorizer.change(principal, action, rule.get().graph(), rule.get().branch());
+        } else if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
+            authorizer.checkAllBranches(principal, action);
+        } else if (schema.isPresent()) {
+            var _ =
+                    authorizer.change(
+                            principal, action, schema.get().graph(), schema.get().branch());
+        } else if (branch.isPresent()) {
+            var _ =
+                    authorizer.publish(
+                            principal, action, branch.get().getKey(), branch.get().getValue());
+        } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())) {
+            authorizer.checkBranch(principal, action, Branch.MAIN);
+        } else if (List.of(ApplySchemaToGraphs.KIND, RequestOperation.FORK)
+                .contains(operation.kind())) {
+            authorizer.checkTenant(principal, AccessLevel.WRITE, action);
+        } else if (ofAllBranches.contains(operation.kind())) {
+            authorizer.checkAllBranches(principal, action);
+        } else {
+            authorizer.checkTenant(principal, AccessLevel.ADMINISTER, action);
+        }
+    }
+
+    /** The operation's events after the given number. */
+    public List<Event> events(Principal principal, OperationId id, long after, int limit) {
+        authorizer.check(principal, AccessLevel.READ, "watch an operation");
+        var _ = require(principal, id);
+        return operations.events(id, after, limit);
+    }
+
+    /** Signals each change of the operation. The caller closes the watch. */
+    public Store.Watch watch(Principal principal, OperationId id) {
+        authorizer.check(principal, AccessLevel.READ, "watch an operation");
+        var _ = require(principal, id);
+        return operations.watch(id);
+    }
+}

@@ -1,0 +1,365 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.core.AccessTokens.AccessToken;
+import dev.hedgerow.core.Principal.Scope;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.GraphPattern;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates, lists and revokes access tokens. */
+public final class TokenUseCases {
+    /** The maximum validity that a request can specify. A token without a limit never expires. */
+    public static final Duration VALID_MAX = Duration.ofDays(3650);
+
+    private static final int NAME_MAX = 128;
+    private static final int TENANTS_MAX = 100_000;
+    private static final Subspace SERVICE = new Subspace(20, "service");
+
+    /** The operator, and the tenants under which the node runs its own operations. */
+    private static final Set<String> RESERVED =
+            Set.of(AccessTokens.TENANT, "graphs", "tables", "fleet");
+
+    private static final System.Logger LOG = System.getLogger(TokenUseCases.class.getName());
+
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor idempotentExecutor;
+    private final AccessTokens tokens;
+    private final GraphLocator fleet;
+
+    TokenUseCases(
+            Engine engine,
+            Authorizer authorizer,
+            IdempotentExecutor idempotentExecutor,
+            AccessTokens tokens,
+            GraphLocator fleet) {
+        this.fleet = fleet;
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.idempotentExecutor = idempotentExecutor;
+        this.tokens = tokens;
+    }
+
+    /**
+     * A request to create an access token.
+     *
+     * @param actor the name in commits and operations, 1 to 128 characters
+     * @param graphs names, ids or patterns of the accessible graphs; all if absent
+     * @param branches the prefix of the branches that it can write to; all if absent, none for an
+     *     empty text
+     * @param queries the stored queries to which it is limited
+     */
+    public record TokenRequest(
+            String actor,
+            AccessLevel right,
+            Optional<List<String>> graphs,
+            Optional<String> branches,
+            Optional<List<String>> queries,
+            Optional<Duration> valid) {
+        public TokenRequest {
+            graphs = graphs.map(List::copyOf);
+            queries = queries.map(List::copyOf);
+        }
+    }
+
+    /**
+     * An access token as the API shows it.
+     *
+     * @param graphs the names of the accessible graphs that still exist
+     * @param secret only in the response that creates the token
+     */
+    public record TokenDetails(AccessToken token, List<String> graphs, Optional<String> secret) {
+        public TokenDetails {
+            graphs = List.copyOf(graphs);
+        }
+    }
+
+    /**
+     * A revoked token with the name of its holder.
+     *
+     * @param unconfirmed nodes that may accept it until their grace period ends
+     */
+    public record RevokedToken(String id, String actor, List<String> unconfirmed) {}
+
+    /** Creates a token. A repeated request with the same key gets the result without the secret. */
+    public TokenDetails create(Principal principal, TokenRequest requested, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "create tokens");
+        AccessToken token = token(principal, requested);
+        String secret = tokens.newSecret();
+        IdempotentExecutor.IdempotentResult idempotentResult =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        "create token " + requested,
+                        tx -> {
+                            tokens.put(tx, secret, token);
+                            return token.id();
+                        });
+        if (idempotentResult.replayed()) {
+            try (var now = engine.store().snapshot()) {
+                return shown(require(now, principal, idempotentResult.text()));
+            }
+        }
+        LOG.log(
+                Level.INFO,
+                "token {0} for {1} created by {2}: {3}, {4}",
+                token.id(),
+                token.actor(),
+                principal.actor(),
+                token.right(),
+                token.scope());
+        return new TokenDetails(token, names(token.scope()), Optional.of(secret));
+    }
+
+    private AccessToken token(Principal principal, TokenRequest requested) {
+        String actor = requested.actor();
+        boolean visible = actor.chars().allMatch(c -> c >= ' ' && c != 0x7f);
+        if (actor.isBlank() || actor.length() > NAME_MAX || !visible) {
+            throw invalid("A token's name has 1 to %d visible characters".formatted(NAME_MAX));
+        }
+        if (requested.graphs().filter(names -> names.size() > Scope.GRAPHS_MAX).isPresent()) {
+            throw invalid("A token names at most %d graphs".formatted(Scope.GRAPHS_MAX));
+        }
+        requested
+                .valid()
+                .filter(time -> !time.isPositive() || time.compareTo(VALID_MAX) > 0)
+                .ifPresent(time -> {
+                    throw invalid(
+                            "A token is valid for 1 second to %d days, or without a limit"
+                                    .formatted(VALID_MAX.toDays()));
+                });
+        Instant now = engine.environment().clock().instant();
+        return new AccessToken(
+                tokens.newId(),
+                actor,
+                principal.tenant(),
+                requested.right(),
+                scope(principal, requested),
+                principal.actor(),
+                now,
+                requested.valid().map(now::plus));
+    }
+
+    private Scope scope(Principal principal, TokenRequest requested) {
+        Optional<NavigableSet<GraphId>> graphs =
+                requested
+                        .graphs()
+                        .map(names ->
+                                names.stream()
+                                        .filter(name -> !name.contains("*"))
+                                        .map(name -> fleet.id(principal, name))
+                                        .collect(Collectors.toCollection(TreeSet::new)));
+        requested.queries().ifPresent(names -> checkQueries(requested, names));
+        List<String> patterns =
+                requested.graphs().orElse(List.of()).stream()
+                        .filter(name -> name.contains("*"))
+                        .map(text -> new GraphPattern(text).text())
+                        .distinct()
+                        .toList();
+        return new Scope(
+                graphs, patterns, requested.branches(), requested.queries().map(TreeSet::new));
+    }
+
+    /** The queries need not exist yet. */
+    private static void checkQueries(TokenRequest requested, List<String> names) {
+        if (requested.graphs().isEmpty()) {
+            throw invalid("A token that is limited to queries must name their graphs");
+        }
+        if (requested.right() == AccessLevel.ADMINISTER) {
+            throw invalid(
+                    "A token that is limited to queries has the right 'read', or 'write' for mutations");
+        }
+        if (names.size() > GraphQueries.MAX) {
+            throw invalid("A token names at most %,d queries".formatted(GraphQueries.MAX));
+        }
+        names.forEach(GraphQueries::checkName);
+    }
+
+    /** The tenant's tokens after the id, oldest first. */
+    public List<TokenDetails> list(Principal principal, Optional<String> after, int limit) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list tokens");
+        return tokens.list(principal.tenant(), after, limit).stream().map(this::shown).toList();
+    }
+
+    /** Revokes the token. The next request with it is refused. */
+    public RevokedToken revoke(Principal principal, String id, Optional<String> key) {
+        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "revoke tokens");
+        IdempotentExecutor.IdempotentResult idempotentResult =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        "revoke token " + id,
+                        tx -> {
+                            AccessToken token = require(tx, principal, id);
+                            tokens.remove(tx, token);
+                            return token.actor();
+                        });
+        LOG.log(
+                Level.INFO,
+                "token {0} of {1} revoked by {2}",
+                id,
+                idempotentResult.text(),
+                principal.actor());
+        return new RevokedToken(id, idempotentResult.text(), tokens.confirmRevocations());
+    }
+
+    private AccessToken require(Reader reader, Principal principal, String id) {
+        return tokens.find(reader, principal.tenant(), id).orElseThrow(() -> missing(id));
+    }
+
+    private TokenDetails shown(AccessToken token) {
+        return new TokenDetails(token, names(token.scope()), Optional.empty());
+    }
+
+    /** The patterns of a scope and the names of its graphs. Deleted ones have none. */
+    public List<String> names(Scope scope) {
+        List<String> named = scope.graphs().map(fleet.directory()::names).orElse(List.of());
+        return Stream.concat(scope.patterns().stream(), named.stream()).sorted().toList();
+    }
+
+    /**
+     * A namespace of graphs and tokens.
+     *
+     * @param secret of its first administrator, only in the response that creates it
+     */
+    public record Tenant(String name, long graphs, Optional<String> secret) {}
+
+    /** Creates a tenant with a token that administers it. */
+    public Tenant createTenant(Principal principal, String name, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "create tenants");
+        if (!name.matches("[a-z][a-z0-9._-]{0,62}")) {
+            throw invalid(
+                    "The name of a tenant has 1 to 63 of a-z, 0-9, '.', '_' and '-', beginning with a letter");
+        }
+        return withAdministrator(
+                principal,
+                name,
+                key,
+                "create tenant ",
+                tx -> {
+                    if (RESERVED.contains(name)
+                            || tx.get(SERVICE.key("tenant", name)).isPresent()) {
+                        throw HedgerowException.of(
+                                Failure.ALREADY_EXISTS,
+                                "The name '%s' is taken: choose another one for the tenant"
+                                        .formatted(name));
+                    }
+                    if (tx.get(SERVICE.key("tenants")).map(Transaction::counter).orElse(0L)
+                            >= TENANTS_MAX) {
+                        throw HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "A fleet has at most %,d tenants".formatted(TENANTS_MAX));
+                    }
+                    tx.add(SERVICE.key("tenants"), 1);
+                    tx.put(SERVICE.key("tenant", name), Tuple.of());
+                });
+    }
+
+    /** Gives a tenant a further administrator, for example after it has lost its token. */
+    public Tenant admitToTenant(Principal principal, String name, Optional<String> key) {
+        authorizer.checkOperator(
+                principal, AccessLevel.ADMINISTER, "create tokens of other tenants");
+        return withAdministrator(
+                principal,
+                name,
+                key,
+                "admit to tenant ",
+                tx -> {
+                    if (!name.equals(AccessTokens.TENANT)
+                            && tx.get(SERVICE.key("tenant", name)).isEmpty()) {
+                        throw HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "There is no tenant '%s'; 'hedgerow tenant list' lists them"
+                                        .formatted(name));
+                    }
+                });
+    }
+
+    private Tenant withAdministrator(
+            Principal principal,
+            String name,
+            Optional<String> key,
+            String act,
+            Consumer<Transaction> before) {
+        String secret = tokens.newSecret();
+        var token =
+                new AccessToken(
+                        tokens.newId(),
+                        "admin",
+                        name,
+                        AccessLevel.ADMINISTER,
+                        Scope.TENANT,
+                        principal.actor(),
+                        engine.environment().clock().instant(),
+                        Optional.empty());
+        var result =
+                idempotentExecutor.execute(
+                        principal,
+                        key,
+                        act + name,
+                        tx -> {
+                            before.accept(tx);
+                            tokens.put(tx, secret, token);
+                            return token.id();
+                        });
+        LOG.log(
+                Level.INFO,
+                "token {0} for the tenant {1} created by {2}",
+                result.text(),
+                name,
+                principal.actor());
+        try (var now = engine.store().snapshot()) {
+            return tenant(now, name, Optional.of(secret).filter(_ -> !result.replayed()));
+        }
+    }
+
+    private Tenant tenant(Reader reader, String name, Optional<String> secret) {
+        return new Tenant(name, engine.cells().placements().count(reader, name), secret);
+    }
+
+    /** The tenants after a name, ordered by name. */
+    public List<Tenant> tenants(Principal principal, String after, int limit) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "list tenants");
+        try (var now = engine.store().snapshot()) {
+            KeyRange rest =
+                    KeyRange.below(SERVICE, Tuple.of("tenant")).after(SERVICE.key("tenant", after));
+            return Stream.concat(
+                            Stream.of(AccessTokens.TENANT),
+                            now.scan(rest, limit, Reader.Direction.ASCENDING).stream()
+                                    .map(entry -> entry.key().tuple().string(1)))
+                    .filter(name -> name.compareTo(after) > 0)
+                    .sorted()
+                    .limit(limit)
+                    .map(name -> tenant(now, name, Optional.empty()))
+                    .toList();
+        }
+    }
+
+    private static HedgerowException missing(String id) {
+        return HedgerowException.of(
+                Failure.NOT_FOUND,
+                "There is no token %s; list them to see their ids".formatted(id));
+    }
+
+    private static HedgerowException invalid(String sentence) {
+        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+    }
+}

@@ -1,0 +1,192 @@
+package dev.hedgerow.core.rest;
+
+import dev.hedgerow.api.QueryResult;
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.DurationValue;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.PointValue;
+import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.ValueTypes;
+import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.query.QueryParameters;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Values;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the values of a query result to JSON. A node shows its key, and an edge the keys of its
+ * ends.
+ *
+ * <p>In the typed form, a value that JSON does not have is an object with one name, which begins
+ * with {@code $}. Parameters of queries have the same form.
+ */
+public final class CellViews {
+    private final GraphVersion version;
+    private final Form form;
+    private final Set<String> omitted;
+
+    /**
+     * @param version the graph of the nodes and edges
+     */
+    public CellViews(GraphVersion version, Form form) {
+        this(version, form, Set.of());
+    }
+
+    /**
+     * @param omitted properties that nodes and edges do not show, unless they are strings
+     */
+    CellViews(GraphVersion version, Form form, Set<String> omitted) {
+        this.omitted = omitted;
+        this.version = version;
+        this.form = form;
+    }
+
+    /**
+     * How values become JSON.
+     *
+     * @param safe whether integers beyond 2^53 are written as strings
+     * @param typed whether values that JSON does not have show their type
+     */
+    public record Form(boolean safe, boolean typed) {}
+
+    public List<@Nullable Object> row(List<@Nullable Object> row) {
+        return cells(row);
+    }
+
+    private @Nullable Object cell(@Nullable Object cell) {
+        Object plain = plain(cell);
+        if (!form.typed()) {
+            return plain;
+        }
+        String type =
+                switch (cell) {
+                    case NodeValue _ -> "$node";
+                    case RelationshipValue _ -> "$edge";
+                    case PathValue _ -> "$path";
+                    case LocalDate _ -> "$date";
+                    case LocalTime _ -> "$localtime";
+                    case OffsetTime _ -> "$time";
+                    case LocalDateTime _ -> "$localdatetime";
+                    case ZonedDateTime _ -> "$datetime";
+                    case DurationValue _ -> "$duration";
+                    case PointValue _ -> "$point";
+                    case BigDecimal _ -> "$decimal";
+                    case Double number when !Double.isFinite(number) -> "$float";
+                    case Map<?, ?> map when QueryParameters.isTagged(map) -> "$map";
+                    case null, default -> ValueTypes.name(cell).equals("BYTES") ? "$bytes" : "";
+                };
+        return type.isEmpty() ? plain : Collections.singletonMap(type, plain);
+    }
+
+    private @Nullable Object plain(@Nullable Object cell) {
+        return switch (cell) {
+            case null -> null;
+            case NodeValue node -> node(node);
+            case RelationshipValue edge -> edge(edge);
+            case PathValue path ->
+                    new QueryResult.PathCell(cells(path.nodes()), cells(path.relationships()));
+            case ZonedDateTime time when time.getOffset().equals(ZoneOffset.UTC) ->
+                    time.toInstant().toString();
+            case Temporal _, DurationValue _ -> cell.toString();
+            case PointValue point ->
+                    Stream.<Object>concat(Stream.of(point.srid()), point.coordinates().stream())
+                            .toList();
+            case VectorValue vector -> {
+                var elements = new ArrayList<@Nullable Object>(vector.dimensions());
+                for (int i = 0; i < vector.dimensions(); i++) {
+                    elements.add(vector.get(i));
+                }
+                yield elements;
+            }
+            case Double number when !Double.isFinite(number) -> number.toString();
+            case List<?> list -> cells(list);
+            case Map<?, ?> map -> {
+                var view = new LinkedHashMap<String, @Nullable Object>();
+                map.forEach((key, value) -> view.put(String.valueOf(key), cell(value)));
+                yield view;
+            }
+            default -> Values.toJson(cell, form.safe());
+        };
+    }
+
+    private List<@Nullable Object> cells(List<?> list) {
+        var cells = new ArrayList<@Nullable Object>(list.size());
+        list.forEach(each -> cells.add(cell(each)));
+        return cells;
+    }
+
+    QueryResult.NodeCell node(NodeValue node) {
+        List<Object> key = keyValues(node);
+        Object id =
+                key.size() == 1 ? plain(key.getFirst()) : key.stream().map(this::plain).toList();
+        if (!version.schema().isOpen() || node.isVirtual()) {
+            return new QueryResult.NodeCell(
+                    node.labels().stream().findFirst().orElse(OpenRow.NODE),
+                    key(node),
+                    String.valueOf(id),
+                    properties(node.properties()),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+        OpenRow row = version.openNode(node.number());
+        return new QueryResult.NodeCell(
+                row.type(),
+                id,
+                String.valueOf(id),
+                properties(node.properties()),
+                Optional.of(row.labels()),
+                Optional.of(row.caption()));
+    }
+
+    QueryResult.EdgeCell edge(RelationshipValue edge) {
+        boolean isOpen = version.schema().isOpen();
+        return new QueryResult.EdgeCell(
+                edge.type(),
+                isOpen || edge.isVirtual()
+                        ? Optional.empty()
+                        : Optional.of(version.edgeType(edge.number()).name())
+                                .filter(name -> !name.equals(edge.type())),
+                Optional.ofNullable(key(edge.source())),
+                Optional.ofNullable(key(edge.target())),
+                properties(edge.properties()),
+                isOpen ? Optional.of(edge.id()) : Optional.empty());
+    }
+
+    /** A single value as itself, a composite key as a list, a generated id as text. */
+    private @Nullable Object key(NodeValue node) {
+        List<Object> key = keyValues(node);
+        return key.size() == 1 ? cell(key.getFirst()) : cells(key);
+    }
+
+    private Map<String, @Nullable Object> properties(Map<String, Object> properties) {
+        var view = new LinkedHashMap<String, @Nullable Object>();
+        properties.forEach((name, value) -> {
+            if (!omitted.contains(name) || value instanceof String) {
+                view.put(name, cell(value));
+            }
+        });
+        return view;
+    }
+
+    /** A node that a procedure has made up is in no version. */
+    private List<Object> keyValues(NodeValue node) {
+        return node.isVirtual() ? List.of(node.id()) : version.nodeKey(node.number());
+    }
+}

@@ -1,0 +1,101 @@
+package dev.hedgerow.core.rest;
+
+import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.StorageEndpoints;
+import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
+import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
+import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.StorageUseCases;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.kernel.OperationId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * REST routes for what the store keeps of a graph: retention, compaction, erasure, deleted graphs.
+ */
+final class StorageRoutes {
+    private static final int DAYS_MAX = 36_500;
+
+    private final OperationUseCases operations;
+    private final StorageUseCases storage;
+    private final GraphUseCases graphs;
+
+    StorageRoutes(OperationUseCases operations, StorageUseCases storage, GraphUseCases graphs) {
+        this.operations = operations;
+        this.storage = storage;
+        this.graphs = graphs;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(StorageEndpoints.SHOW_GRAPH_STORAGE, this::show),
+                Route.of(StorageEndpoints.RETAIN_GRAPH, this::retain)
+                        .needs(AccessLevel.ADMINISTER, "change a retention"),
+                Route.of(StorageEndpoints.COMPACT_GRAPH, this::compact)
+                        .needs(AccessLevel.ADMINISTER, "compact a graph"),
+                Route.of(StorageEndpoints.ERASE_NODE, this::erase)
+                        .needs(AccessLevel.ADMINISTER, "erase a node"),
+                Route.of(StorageEndpoints.UNDELETE_GRAPH, this::undelete)
+                        .needs(AccessLevel.ADMINISTER, "undelete a graph"),
+                Route.of(StorageEndpoints.LIST_DELETED_GRAPHS, this::deleted));
+    }
+
+    private Operation started(Principal principal, OperationId operation) {
+        return OperationViews.seen(operations.show(principal, operation));
+    }
+
+    private Graph.Storage show(Call call, OfGraph request) {
+        return GraphViews.storage(storage.show(call.principal(), request.graph()));
+    }
+
+    private Graph.Storage retain(Call call, RetainGraphRequest request) {
+        Optional<Integer> days = request.body().days();
+        if (days.filter(each -> each < 1 || each > DAYS_MAX).isPresent()) {
+            throw Call.invalid(
+                    "A retention is 1 to %d days, or unlimited (in a wanted: without 'days')"
+                            .formatted(DAYS_MAX));
+        }
+        return GraphViews.storage(
+                storage.retain(
+                        call.principal(), request.graph(), days.map(Duration::ofDays), call.key()));
+    }
+
+    private Operation compact(Call call, OfGraph request) {
+        return started(
+                call.principal(), storage.compact(call.principal(), request.graph(), call.key()));
+    }
+
+    private Operation erase(Call call, EraseNodeRequest request) {
+        Graph.EraseNode body = request.body();
+        var node = new EntityKey.NodeKey(body.type(), List.copyOf(body.key()));
+        return started(
+                call.principal(),
+                storage.erase(call.principal(), request.graph(), node, call.key()));
+    }
+
+    private Graph undelete(Call call, UndeleteGraphRequest request) {
+        Optional<String> name = request.body().name();
+        return GraphViews.graph(
+                graphs.undelete(call.principal(), request.graph(), name, call.key()));
+    }
+
+    private Graph.DeletedGraphPage deleted(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<Graph.Deleted> found =
+                storage.deleted(call.principal(), page.after(), limit).stream()
+                        .map(GraphViews::deleted)
+                        .toList();
+        return new Graph.DeletedGraphPage(found, page.next(found, last -> last.id()));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.hedgerow.core.rest;
+
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.AccessEndpoints.OfTenant;
+import dev.hedgerow.api.AccessEndpoints.OfToken;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Token;
+import dev.hedgerow.api.Token.CreateToken;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.AccessTokens.AccessToken;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.TokenUseCases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** REST routes for access tokens, {@code /v1/tokens}. */
+final class TokenRoutes {
+    private final TokenUseCases tokens;
+
+    TokenRoutes(TokenUseCases tokens) {
+        this.tokens = tokens;
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(AccessEndpoints.LIST_TENANTS, this::tenants),
+                Route.of(AccessEndpoints.CREATE_TENANT, this::createTenant)
+                        .needs(AccessLevel.ADMINISTER, "create tenants"),
+                Route.of(AccessEndpoints.CREATE_TENANT_TOKEN, this::admitToTenant),
+                Route.of(AccessEndpoints.LIST_TOKENS, this::list),
+                Route.of(AccessEndpoints.CREATE_TOKEN, this::create)
+                        .needs(AccessLevel.ADMINISTER, "create tokens"),
+                Route.of(AccessEndpoints.SHOW_OWN_TOKEN, (call, _) -> self(call))
+                        .admittingLimitedTokens(),
+                Route.of(AccessEndpoints.REVOKE_TOKEN, this::revoke));
+    }
+
+    private Token create(Call call, CreateToken body) {
+        var requested =
+                new TokenUseCases.TokenRequest(
+                        body.name(),
+                        body.right().map(TokenRoutes::right).orElse(AccessLevel.READ),
+                        body.graphs(),
+                        body.branches(),
+                        body.queries(),
+                        body.validSeconds().map(Duration::ofSeconds));
+        return token(tokens.create(call.principal(), requested, call.key()));
+    }
+
+    private static AccessLevel right(String word) {
+        return switch (word) {
+            case "read" -> AccessLevel.READ;
+            case "write" -> AccessLevel.WRITE;
+            case "administer" -> AccessLevel.ADMINISTER;
+            default ->
+                    throw Call.invalid(
+                            "'%s' is not a right: expected read, write or administer"
+                                    .formatted(word));
+        };
+    }
+
+    private Token.Page list(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<TokenUseCases.TokenDetails> found = tokens.list(call.principal(), page.after(), limit);
+        Optional<String> next = page.next(found, last -> last.token().id());
+        return new Token.Page(found.stream().map(TokenRoutes::token).toList(), next);
+    }
+
+    /** The permissions of the caller. */
+    private Token.Self self(Call call) {
+        Principal principal = call.principal();
+        return new Token.Self(
+                principal.actor(),
+                principal.tenant(),
+                ResponseFormats.word(principal.right()),
+                principal.scope().graphs().map(_ -> tokens.names(principal.scope())),
+                principal.scope().branches(),
+                principal.scope().queries().map(List::copyOf));
+    }
+
+    private Token.TenantPage tenants(Call call, PageRequest page) {
+        int limit = page.limit();
+        List<Token.Tenant> found =
+                tokens.tenants(call.principal(), page.after().orElse(""), limit).stream()
+                        .map(TokenRoutes::tenant)
+                        .toList();
+        return new Token.TenantPage(found, page.next(found, last -> last.name()));
+    }
+
+    private Token.Tenant createTenant(Call call, Token.CreateTenant body) {
+        return tenant(tokens.createTenant(call.principal(), body.name(), call.key()));
+    }
+
+    private Token.Tenant admitToTenant(Call call, OfTenant request) {
+        return tenant(tokens.admitToTenant(call.principal(), request.tenant(), call.key()));
+    }
+
+    private static Token.Tenant tenant(TokenUseCases.Tenant tenant) {
+        return new Token.Tenant(tenant.name(), tenant.graphs(), tenant.secret());
+    }
+
+    private Token.Revoked revoke(Call call, OfToken request) {
+        var revokedToken = tokens.revoke(call.principal(), request.token(), call.key());
+        return new Token.Revoked(
+                revokedToken.id(),
+                revokedToken.actor(),
+                Optional.of(revokedToken.unconfirmed()).filter(nodes -> !nodes.isEmpty()));
+    }
+
+    private static Token token(TokenUseCases.TokenDetails tokenDetails) {
+        AccessToken token = tokenDetails.token();
+        return new Token(
+                token.id(),
+                tokenDetails.secret(),
+                token.actor(),
+                token.tenant(),
+                ResponseFormats.word(token.right()),
+                token.scope().graphs().map(_ -> tokenDetails.graphs()),
+                token.scope().branches(),
+                token.scope().queries().map(List::copyOf),
+                token.issuer(),
+                ResponseFormats.time(token.created()),
+                token.expires().map(ResponseFormats::time));
+    }
+}

@@ -1,0 +1,189 @@
+package dev.hedgerow.placement;
+
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.CellLink.Method;
+import dev.hedgerow.cells.FanOut;
+import dev.hedgerow.cells.Placement;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.database.host.ApplySchemaToGraphs;
+import dev.hedgerow.database.host.ApplySchemaToGraphs.Report;
+import dev.hedgerow.database.host.ApplySchemaToGraphs.Request;
+import dev.hedgerow.database.host.FailedGraphs;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * {@link ApplySchemaToGraphs} for all cells. The operation of the control cell migrates its own
+ * graphs, and starts a child in each other cell that has some. A graph that moves meanwhile can
+ * escape all of them, so the report names it.
+ */
+final class FleetMigration implements OperationType<Request> {
+    private static final Method<Start, OperationId> START =
+            new Method<>("schema.start", Start.class, OperationId.class);
+    private static final Method<OperationId, Outcome> AWAIT =
+            new Method<>("schema.await", OperationId.class, Outcome.class);
+    private static final Method<OperationId, OperationId> CANCEL =
+            new Method<>("schema.cancel", OperationId.class, OperationId.class);
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final int PAGE = 1_000;
+    private final Core core;
+    private final CellLink link;
+    private final ApplySchemaToGraphs local;
+
+    private record Start(Request request, String actor, OperationId parent) {}
+
+    private record Outcome(boolean ended, Optional<Report> report) {}
+
+    /**
+     * @param millis of the registry, before it was read
+     */
+    record Survey(List<Integer> cells, long millis) {}
+
+    FleetMigration(Core core, ApplySchemaToGraphs local) {
+        this.core = core;
+        this.link = core.cells().link();
+        this.local = local;
+        Operations operations = core.operations();
+        link.serve(
+                START,
+                start ->
+                        operations.enqueue(
+                                local,
+                                start.request(),
+                                Origin.of(start.actor(), start.request().tenant())
+                                        .withIdempotencyKey("child of " + start.parent())));
+        link.serve(
+                AWAIT,
+                id -> {
+                    Operation child = operations.await(id, POLL);
+                    return new Outcome(
+                            child.state().ended(), Operations.output(child, Report.class));
+                });
+        link.serve(CANCEL, id -> operations.cancel(id, "its parent").id());
+    }
+
+    @Override
+    public String kind() {
+        return local.kind();
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    @Override
+    public List<Target> targets(Request request) {
+        return local.targets(request);
+    }
+
+    @Override
+    public Duration deadline() {
+        return local.deadline();
+    }
+
+    private Stream<Placement> matching(Request request) {
+        return GraphLocator.matching(core.cells().directory(), request.tenant(), request.pattern());
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        if (!link.isControl() || !link.refresh().isDistributed()) {
+            local.run(request, steps);
+            return;
+        }
+        Survey survey = steps.run("find cells", Survey.class, () -> survey(request));
+        var start = new Start(request, steps.origin().actor(), steps.id());
+        var children =
+                FanOut.ask(
+                        core.environment().threads(),
+                        survey.cells(),
+                        cell -> link.call(cell, START, start));
+        var reports = new ArrayList<Report>();
+        try {
+            reports.add(local.migrateAll(request, steps));
+            for (OperationId child : children.answers().values()) {
+                reports.add(
+                        steps.run(
+                                "wait for " + child,
+                                Report.class,
+                                () -> await(request, child, steps)));
+            }
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.CANCELLED) {
+                var _ =
+                        FanOut.ask(
+                                core.environment().threads(),
+                                children.answers().values(),
+                                child -> link.call(child.cell(), CANCEL, child));
+            }
+            throw e;
+        }
+        children.failures()
+                .forEach((cell, e) ->
+                        reports.add(
+                                failed(
+                                        request,
+                                        row -> row.cell() == cell,
+                                        String.valueOf(e.getMessage()))));
+        reports.add(
+                failed(
+                        request,
+                        row ->
+                                row.state() == Placement.State.MOVING
+                                        || (row.epoch() > 1 && row.changed() > survey.millis()),
+                        "It has moved meanwhile, and may have the old schema: apply it again"));
+        steps.output(ApplySchemaToGraphs.sum(reports));
+    }
+
+    private Survey survey(Request request) {
+        long begun = core.store().time().toEpochMilli();
+        return new Survey(
+                matching(request)
+                        .map(Placement::cell)
+                        .filter(cell -> cell != Cell.CONTROL)
+                        .distinct()
+                        .toList(),
+                begun);
+    }
+
+    private Report await(Request request, OperationId child, Steps steps) {
+        Outcome outcome;
+        do {
+            steps.progress().check();
+            outcome = link.call(child.cell(), AWAIT, child);
+        } while (!outcome.ended());
+        return outcome.report()
+                .orElseGet(() ->
+                        failed(
+                                request,
+                                row -> row.cell() == child.cell(),
+                                "The operation %s of its cell has not succeeded".formatted(child)));
+    }
+
+    private Report failed(Request request, Predicate<Placement> which, String reason) {
+        List<String> names = matching(request).filter(which).map(Placement::name).toList();
+        return new Report(
+                0,
+                0,
+                names.size(),
+                names.isEmpty()
+                        ? List.of()
+                        : List.of(new FailedGraphs(reason, names.size(), names)));
+    }
+}

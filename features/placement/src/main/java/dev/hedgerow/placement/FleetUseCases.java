@@ -1,0 +1,295 @@
+package dev.hedgerow.placement;
+
+import dev.hedgerow.cells.Balancer;
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.CellRegistry;
+import dev.hedgerow.cells.CellStatus;
+import dev.hedgerow.cells.Cells;
+import dev.hedgerow.cells.Explanation;
+import dev.hedgerow.cells.Placement;
+import dev.hedgerow.cells.Requirements;
+import dev.hedgerow.cells.Tier;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.database.host.ApplySchemaToGraphs;
+import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Cells, tiers and placements. What changes or lists cells and tiers runs in the control cell. */
+final class FleetUseCases {
+    private static final int PAGE = 1_000;
+    private static final System.Logger LOG = System.getLogger(FleetUseCases.class.getName());
+    private final Core core;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor once;
+    private final Cells cells;
+
+    private final Relocation drain;
+    private final Relocation rebalance;
+    private final Maintainer maintainer;
+    private final List<OperationType<?>> types;
+
+    FleetUseCases(Core core, Fleet fleet, MoveGraph move) {
+        this.drain = new Relocation(core, move, "drain-cell");
+        this.rebalance = new Relocation(core, move, "rebalance");
+        this.maintainer = new Maintainer(core, fleet);
+        this.core = core;
+        this.authorizer = core.authorizer();
+        this.once = core.once();
+        this.cells = core.cells();
+        this.types =
+                List.of(
+                        drain,
+                        rebalance,
+                        maintainer,
+                        new FleetMigration(
+                                core, new ApplySchemaToGraphs(core.store(), core.graphs())));
+    }
+
+    List<OperationType<?>> operationTypes() {
+        return types;
+    }
+
+    /**
+     * @param token for its first node, only in the response that creates the cell
+     */
+    public record CellDetails(
+            CellStatus status, Optional<Operation> last, Optional<String> token) {}
+
+    public List<CellDetails> cells(Principal principal) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list cells");
+        return read(cells.registry()::statuses).stream()
+                .map(status -> details(status, Optional.empty()))
+                .toList();
+    }
+
+    private CellDetails details(CellStatus status, Optional<String> token) {
+        return new CellDetails(
+                status,
+                core.operations().latest(Target.shared("cell", status.cell().name())),
+                token);
+    }
+
+    private <T> T read(Function<Reader, T> question) {
+        try (var now = core.store().snapshot()) {
+            return question.apply(now);
+        }
+    }
+
+    /**
+     * Adds a cell, and returns the token for its first node. A repeated request with the same key
+     * gets no token.
+     */
+    public CellDetails createCell(
+            Principal principal, String name, String tier, Optional<String> key) {
+        var token = new AtomicReference<Optional<String>>(Optional.empty());
+        var result =
+                change(
+                        principal,
+                        key,
+                        "create the cell %s of the tier %s".formatted(name, tier),
+                        tx -> {
+                            Cell cell = cells.registry().create(tx, name, tier);
+                            token.set(Optional.of(cells.membership().invite(tx, cell)));
+                            return cell.number();
+                        });
+        maintainer.schedule();
+        return details(result, result.replayed() ? Optional.empty() : token.get());
+    }
+
+    public CellDetails cordon(
+            Principal principal, String name, boolean isCordoned, Optional<String> key) {
+        return details(
+                change(
+                        principal,
+                        key,
+                        (isCordoned ? "cordon " : "uncordon ") + name,
+                        tx -> cells.registry().cordon(tx, name, isCordoned).number()),
+                Optional.empty());
+    }
+
+    /**
+     * Fails like {@link CellRegistry#remove}.
+     *
+     * @param isLost gives up the graphs of a silent cell
+     */
+    public CellDetails removeCell(
+            Principal principal, String name, boolean isLost, Optional<String> key) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the fleet");
+        boolean hasGraphs =
+                isLost && once.previousResult(principal, key, "remove the cell " + name).isEmpty();
+        while (hasGraphs) {
+            hasGraphs =
+                    core.store()
+                            .transact(tx ->
+                                    cells.placements()
+                                            .abandon(tx, cells.registry().require(tx, name)));
+        }
+        var result =
+                change(
+                        principal,
+                        key,
+                        "remove the cell " + name,
+                        tx -> cells.registry().remove(tx, name).number());
+        announce();
+        return details(result, Optional.empty());
+    }
+
+    private CellDetails details(
+            IdempotentExecutor.IdempotentResult result, Optional<String> token) {
+        return details(
+                read((Reader now) ->
+                        cells.registry()
+                                .status(
+                                        now,
+                                        cells.registry()
+                                                .require(now, Integer.parseInt(result.text())))),
+                token);
+    }
+
+    private IdempotentExecutor.IdempotentResult change(
+            Principal principal,
+            Optional<String> key,
+            String act,
+            Function<Transaction, Object> work) {
+        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the fleet");
+        var result = once.execute(principal, key, act, tx -> work.apply(tx).toString());
+        LOG.log(System.Logger.Level.INFO, "{0}: {1}", principal.actor(), act);
+        var _ = cells.link().refresh();
+        return result;
+    }
+
+    private void announce() {
+        cells.membership().announce(status -> !status.isSilent());
+    }
+
+    /** What a rebalance, or the drain of a cell, would move now. */
+    public List<Balancer.Transfer> plan(Principal principal, Optional<String> drained) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "plan moves");
+        return read(now -> drain.plan(now, new Relocation.Request(drained)));
+    }
+
+    /**
+     * Cordons a cell, and starts to move its graphs away.
+     *
+     * @throws dev.hedgerow.kernel.HedgerowException NO_CAPACITY, and then nothing changes
+     */
+    public OperationId drain(Principal principal, String cell, Optional<String> key) {
+        var request = new Relocation.Request(Optional.of(cell));
+        return start(
+                principal,
+                key,
+                drain,
+                request,
+                tx -> {
+                    var _ = drain.plan(tx.snapshot(), request);
+                    var _ = cells.registry().cordon(tx, cell, true);
+                });
+    }
+
+    public OperationId rebalance(Principal principal, Optional<String> key) {
+        return start(principal, key, rebalance, new Relocation.Request(Optional.empty()), _ -> {});
+    }
+
+    /** Starts to compare registry, cells and volumes. This also resumes the hourly comparison. */
+    public OperationId reconcile(Principal principal, boolean apply, Optional<String> key) {
+        OperationId started =
+                start(principal, key, maintainer, new Maintainer.Request(apply), _ -> {});
+        maintainer.schedule();
+        return started;
+    }
+
+    /** The differences that the last comparison has left; 0 outside the control cell. */
+    public long findings() {
+        return maintainer.findings();
+    }
+
+    private <Q> OperationId start(
+            Principal principal,
+            Optional<String> key,
+            OperationType<Q> type,
+            Q request,
+            Consumer<Transaction> before) {
+        Function<Transaction, Object> enqueue =
+                tx -> {
+                    before.accept(tx);
+                    return core.operations().enqueue(tx, type, request, principal.origin());
+                };
+        return new OperationId(change(principal, key, type.kind() + " " + request, enqueue).text());
+    }
+
+    /** Tenants choose among them, so every token for a whole tenant can list them. */
+    public List<Tier> tiers(Principal principal) {
+        authorizer.checkTenant(principal, AccessLevel.READ, "list tiers");
+        return read(cells.registry()::tiers);
+    }
+
+    public Tier putTier(Principal principal, Tier tier, Optional<String> key) {
+        var _ =
+                change(
+                        principal,
+                        key,
+                        "set " + tier,
+                        tx -> {
+                            cells.registry().put(tx, tier);
+                            return tier.name();
+                        });
+        announce();
+        return tier;
+    }
+
+    /** Where a new graph would go, and why. It shows the load of cells, so it is for operators. */
+    public Explanation explain(Principal principal, String name, Requirements wanted) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "explain a placement");
+        return cells.directory().explain(principal.tenant(), name, wanted);
+    }
+
+    /** A placement with its cell, and with the name of its destination. */
+    public record PlacementDetails(
+            Placement placement, CellStatus cell, Optional<String> destination) {}
+
+    /** Runs in the control cell. */
+    public PlacementDetails locate(Principal principal, String graph) {
+        return details(core.locator().placement(principal, graph));
+    }
+
+    /** The first graphs that are moving, of all tenants. */
+    public List<PlacementDetails> moving(Principal principal) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list moves");
+        return read(now -> cells.placements().moving(now).limit(PAGE).map(this::details).toList());
+    }
+
+    private PlacementDetails details(Placement row) {
+        CellRegistry registry = cells.registry();
+        return read(now ->
+                new PlacementDetails(
+                        row,
+                        registry.status(now, registry.require(now, row.cell())),
+                        row.destination().map(cell -> registry.require(now, cell).name())));
+    }
+
+    /** The graphs of all tenants in a cell, with the deleted ones, ordered by id. */
+    public List<PlacementDetails> graphsIn(
+            Principal principal, String cell, String after, int limit) {
+        authorizer.checkOperator(principal, AccessLevel.READ, "list the graphs of a cell");
+        return read(now ->
+                cells.placements()
+                        .in(now, cells.registry().require(now, cell).number(), after)
+                        .limit(limit)
+                        .map(this::details)
+                        .toList());
+    }
+}

@@ -1,0 +1,137 @@
+package dev.hedgerow.placement;
+
+import dev.hedgerow.archives.Archives;
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.core.Chore;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.machines.Provider;
+import dev.hedgerow.moves.Moves;
+import dev.hedgerow.operations.OperationType;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** Moves of graphs, the cells and tiers of a fleet, and the members of a cluster. */
+public final class GraphPlacement implements Feature {
+    private static final Duration IDLE = Duration.ofMinutes(1);
+
+    private final Core core;
+    private final Moves moves;
+    private final MoveGraph move;
+    private final EraseCopy eraseCopy;
+    private final RestoredCell restored;
+    private final FleetUseCases fleet;
+    private final ClusterUseCases cluster;
+    private final List<Chore> chores = new CopyOnWriteArrayList<>();
+
+    /**
+     * @param instances the instances and volumes of this cell
+     * @param provider of machines; empty if the operator starts them
+     */
+    public GraphPlacement(
+            Core core,
+            Archives archives,
+            Events events,
+            Fleet instances,
+            Optional<Provider> provider) {
+        this.core = core;
+        CellLink link = core.cells().link();
+        Path data =
+                Objects.requireNonNull(
+                        core.graphs().temporaryFolder().toAbsolutePath().getParent());
+        moves =
+                new Moves(
+                        link.self(),
+                        core.store(),
+                        new GraphCargo(
+                                core, new RetainedCopies(core, archives.graphBackup())::mayDrop),
+                        LinkCalls.open(core),
+                        Moves.Settings.standard(data.toFile()::getUsableSpace),
+                        core.environment());
+        link.serve(LinkCalls.METHOD, moves::handle);
+        restored = new RestoredCell(core, moves, core.engine().deletion());
+        move = new MoveGraph(core, moves, archives.hibernation());
+        eraseCopy = new EraseCopy(core, moves, archives.hibernation());
+        fleet = new FleetUseCases(core, instances, move);
+        cluster = new ClusterUseCases(core, instances, events, provider);
+    }
+
+    @Override
+    public List<Route> routes() {
+        OperationUseCases operations = core.operationUseCases();
+        return Feature.join(
+                Stream.of(
+                        new MoveRoutes(new MoveUseCases(core, move), operations).routes(),
+                        new CellRoutes(fleet, operations).routes(),
+                        new FleetRoutes(cluster).routes(),
+                        new ProviderRoutes(cluster, operations).routes(),
+                        new ClusterRoutes(cluster).routes()));
+    }
+
+    @Override
+    public List<OperationType<?>> operationTypes() {
+        var types = new ArrayList<OperationType<?>>(List.of(move, eraseCopy));
+        types.addAll(fleet.operationTypes());
+        types.addAll(cluster.operationTypes());
+        return types;
+    }
+
+    @Override
+    public List<GraphPart> parts() {
+        return List.of(new MovePart(eraseCopy));
+    }
+
+    /** Gives up the graphs that have moved since the backup from which this cell was restored. */
+    public void afterRestore() {
+        restored.reconcile();
+    }
+
+    @Override
+    public void start() {
+        chores.add(
+                new Chore(
+                        core.engine(),
+                        "moves",
+                        List.of(Moves.keys()),
+                        IDLE,
+                        () -> moves.settle(core.leads())));
+        if (core.cells().link().isControl()) {
+            chores.add(
+                    new Chore(
+                            core.engine(),
+                            "placements",
+                            List.of(MoveGraph.keys()),
+                            IDLE,
+                            move::settle));
+        }
+    }
+
+    @Override
+    public void close() {
+        chores.forEach(Chore::close);
+    }
+
+    /** What this node has moved, for metrics. */
+    public Moves.Totals moved() {
+        return moves.totals();
+    }
+
+    /**
+     * The differences that the last comparison of registry and cells has left; 0 outside the
+     * control cell.
+     */
+    public long findings() {
+        return fleet.findings();
+    }
+}

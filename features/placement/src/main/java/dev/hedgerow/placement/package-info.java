@@ -1,0 +1,10 @@
+/**
+ * Where graphs are: moves, the cells and tiers of a fleet, and the members of a cluster.
+ *
+ * <p>Connects {@code dev.hedgerow.moves} to graphs and to the registry. The control cell has a row
+ * {@code ("move", root)} in subspace 32 for each move that its placements do not show yet.
+ */
+@NullMarked
+package dev.hedgerow.placement;
+
+import org.jspecify.annotations.NullMarked;

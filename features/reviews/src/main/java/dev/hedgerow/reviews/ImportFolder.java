@@ -1,0 +1,249 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.imports.ImportOptions;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.Schema;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The files of one import and its last proposal. One request at a time uses them.
+ *
+ * <p>{@link #close} ends the running request at its next report of progress.
+ */
+final class ImportFolder implements AutoCloseable {
+    private static final int FILES_MAX = 50;
+    private static final int NAME_MAX = 100;
+    private static final long BYTES_MAX = 4L << 30;
+    private static final int BUFFER = 1 << 16;
+
+    private final Path path;
+    private final Clock clock;
+    private final BooleanSupplier isValid;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<String, Long> files = new LinkedHashMap<>();
+    private Optional<Converted> proposal = Optional.empty();
+    private Optional<ImportLoad.Loaded> loaded = Optional.empty();
+    private volatile boolean ended;
+    private volatile long usedAt;
+
+    /**
+     * @param isValid whether the token of the import is still valid
+     */
+    ImportFolder(Path path, Clock clock, BooleanSupplier isValid) {
+        this.path = path;
+        this.isValid = isValid;
+        this.clock = clock;
+        this.usedAt = clock.nanos();
+    }
+
+    /** What a load needs of a proposal. The rest holds much memory. */
+    record Converted(Schema schema, List<Path> rows) {}
+
+    static HedgerowException missing() {
+        return HedgerowException.of(
+                Failure.NOT_FOUND,
+                "The node does not have the files of this import any more: send them again");
+    }
+
+    /** Does a part of the import, after the parts that run. */
+    public <T> T use(Supplier<T> part) {
+        lock.lock();
+        try {
+            if (ended) {
+                throw missing();
+            }
+            usedAt = clock.nanos();
+            return part.get();
+        } catch (HedgerowException e) {
+            throw ended && e.failure() != Failure.NOT_FOUND ? cancelled() : e;
+        } finally {
+            usedAt = clock.nanos();
+            lock.unlock();
+        }
+    }
+
+    private static HedgerowException cancelled() {
+        return HedgerowException.of(
+                Failure.CANCELLED, "The import was cancelled, and nothing was written");
+    }
+
+    /** Fails if the import was cancelled. Long parts call it often. */
+    public void checkOpen() {
+        if (ended) {
+            throw cancelled();
+        }
+    }
+
+    /**
+     * Receives a file, which replaces one with the same name.
+     *
+     * @return the number of its bytes
+     */
+    public long receive(String name, InputStream content) {
+        boolean plain =
+                !name.isBlank()
+                        && name.length() <= NAME_MAX
+                        && !name.startsWith(".")
+                        && name.chars().noneMatch(c -> c < ' ' || c == '/' || c == '\\');
+        if (!plain) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "A file of an import needs a name of at most %d characters, without directories"
+                            .formatted(NAME_MAX));
+        }
+        return use(() -> {
+            if (!files.containsKey(name) && files.size() == FILES_MAX) {
+                throw HedgerowException.of(
+                        Failure.LIMIT_EXCEEDED,
+                        "An import has at most %d files: import the others later"
+                                .formatted(FILES_MAX));
+            }
+            files.remove(name);
+            loaded = Optional.empty();
+            long others = files.values().stream().mapToLong(Long::longValue).sum();
+            Path file = path.resolve("files").resolve(name);
+            try {
+                Files.createDirectories(path.resolve("files"));
+                long bytes = copy(content, file, BYTES_MAX - others);
+                files.put(name, bytes);
+                return bytes;
+            } catch (IOException e) {
+                DurableFiles.delete(file);
+                throw HedgerowException.ofFile(e, "The file %s did not arrive".formatted(name));
+            } catch (RuntimeException | Error e) {
+                DurableFiles.delete(file);
+                throw e;
+            }
+        });
+    }
+
+    private long copy(InputStream content, Path file, long bytesMax) throws IOException {
+        long bytes = 0;
+        try (OutputStream output = Files.newOutputStream(file)) {
+            var buffer = new byte[BUFFER];
+            for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
+                checkOpen();
+                bytes += read;
+                if (bytes > bytesMax) {
+                    throw HedgerowException.of(
+                            Failure.REQUEST_TOO_LARGE,
+                            "The files of an import have at most %d GiB together: use 'hedgerow load'"
+                                    .formatted(BYTES_MAX >> 30));
+                }
+                output.write(buffer, 0, read);
+            }
+        }
+        return bytes;
+    }
+
+    /**
+     * Makes a proposal for the files, which takes the place of the one before.
+     *
+     * @param inputs gives each file its options
+     * @param known the graph that gets the rows; empty for a new one
+     */
+    public Proposal propose(
+            Function<Path, InputFile> inputs,
+            ImportOptions options,
+            Optional<Function<Path, Schema>> known) {
+        return use(() -> {
+            if (files.isEmpty()) {
+                throw missing();
+            }
+            Path rows = path.resolve("rows");
+            DurableFiles.delete(rows);
+            proposal = Optional.empty();
+            List<InputFile> all =
+                    files.keySet().stream()
+                            .map(name -> inputs.apply(path.resolve("files").resolve(name)))
+                            .toList();
+            try {
+                Files.createDirectories(rows);
+                Proposal made;
+                if (known.isEmpty()) {
+                    made = Proposal.of(all, options, rows);
+                } else {
+                    Path export = rows.resolve("current.jsonl");
+                    Schema schema = known.get().apply(export);
+                    var update =
+                            new ImportOptions(
+                                    options.repeated(),
+                                    options.missing(),
+                                    options.sync(),
+                                    Optional.of(export));
+                    made = Proposal.of(all, schema, update, rows);
+                }
+                proposal = Optional.of(new Converted(made.schema(), made.rows()));
+                return made;
+            } catch (IOException e) {
+                throw HedgerowException.ofFile(e, "The rows of the import cannot be written");
+            } catch (HedgerowException e) {
+                throw named(e);
+            }
+        });
+    }
+
+    /** Loads the last proposal, and deletes the files. A repetition returns the first result. */
+    ImportLoad.Loaded load(Function<Converted, ImportLoad.Loaded> action) {
+        return use(() -> {
+            if (loaded.isEmpty()) {
+                loaded = Optional.of(action.apply(proposal.orElseThrow(ImportFolder::missing)));
+                proposal = Optional.empty();
+                files.clear();
+                DurableFiles.delete(path);
+            }
+            return loaded.orElseThrow();
+        });
+    }
+
+    /** The same failure with the names of the files instead of their paths on the node. */
+    private HedgerowException named(HedgerowException failure) {
+        List<Violation> violations =
+                failure.violations().stream()
+                        .map(v -> new Violation(named(v.place()), named(v.problem()), v.fix()))
+                        .toList();
+        return HedgerowException.refused(
+                failure.failure(), named(String.valueOf(failure.getMessage())), violations);
+    }
+
+    private String named(String text) {
+        return text.replaceAll(Pattern.quote(path.toString()) + "/files/", "");
+    }
+
+    /** Whether the import had no request for this time, or its access token has ended. */
+    boolean isLeft(Duration idle) {
+        boolean isIdle = !lock.isLocked() && clock.nanos() - usedAt > idle.toNanos();
+        return isIdle || !isValid.getAsBoolean();
+    }
+
+    @Override
+    public void close() {
+        ended = true;
+        lock.lock();
+        try {
+            DurableFiles.delete(path);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The imports that this node has files for. Each belongs to the token that began it.
+ *
+ * <p>An import ends when its token or session does, after half an hour without a request, and when
+ * the token begins too many others.
+ */
+final class ImportFolders {
+    private static final Duration IDLE_MAX = Duration.ofMinutes(30);
+    private static final Duration CHECK = Duration.ofMinutes(1);
+    private static final int OWNED_MAX = 4;
+    private static final int ALL_MAX = 32;
+
+    private final Path root;
+    private final Environment environment;
+    private final Clock clock;
+    private final Ids ids;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition changed = lock.newCondition();
+
+    /** The oldest one first. */
+    private final Map<Key, ImportFolder> folders = new LinkedHashMap<>();
+
+    private record Key(String token, String id) {}
+
+    /**
+     * @param root a folder that is empty when the node starts
+     */
+    ImportFolders(Path root, Environment environment) {
+        this.root = root;
+        this.environment = environment;
+        this.clock = environment.clock();
+        this.ids = new Ids(environment);
+    }
+
+    /**
+     * The folder of an import, which the first file creates.
+     *
+     * @param isValid whether the token is still valid
+     */
+    public ImportFolder open(String token, String id, BooleanSupplier isValid) {
+        List<ImportFolder> replaced = new ArrayList<>();
+        lock.lock();
+        try {
+            var key = new Key(token, id);
+            ImportFolder known = folders.get(key);
+            if (known != null) {
+                return known;
+            }
+            List<Key> own = folders.keySet().stream().filter(k -> k.token().equals(token)).toList();
+            if (own.size() >= OWNED_MAX) {
+                replaced.add(folders.remove(own.getFirst()));
+            } else if (folders.size() >= ALL_MAX) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "The node has %d imports already: try again later, or use 'hedgerow import'"
+                                .formatted(ALL_MAX));
+            }
+            if (folders.isEmpty()) {
+                var _ = environment.threads().start("imports", this::endIdle);
+            }
+            var created = new ImportFolder(root.resolve("import-" + ids.body()), clock, isValid);
+            folders.put(key, created);
+            return created;
+        } finally {
+            lock.unlock();
+            replaced.forEach(ImportFolder::close);
+        }
+    }
+
+    /**
+     * The folder of an import that has files.
+     *
+     * @throws HedgerowException NOT_FOUND if the import has ended; the caller sends the files again
+     */
+    public ImportFolder find(String token, String id) {
+        lock.lock();
+        try {
+            ImportFolder found = folders.get(new Key(token, id));
+            if (found == null) {
+                throw ImportFolder.missing();
+            }
+            return found;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Cancels what the import does, waits for the end of it, and deletes the files. */
+    public void end(String token, String id) {
+        ImportFolder ended;
+        lock.lock();
+        try {
+            ended = folders.remove(new Key(token, id));
+            changed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+        if (ended != null) {
+            ended.close();
+        }
+    }
+
+    /** Ends idle imports as long as there are any. */
+    private void endIdle() {
+        boolean continues = true;
+        while (continues) {
+            List<ImportFolder> idle = new ArrayList<>();
+            lock.lock();
+            try {
+                var _ = clock.await(lock, changed, CHECK);
+                for (Iterator<ImportFolder> all = folders.values().iterator(); all.hasNext(); ) {
+                    ImportFolder folder = all.next();
+                    if (folder.isLeft(IDLE_MAX)) {
+                        all.remove();
+                        idle.add(folder);
+                    }
+                }
+                continues = !folders.isEmpty();
+            } finally {
+                lock.unlock();
+            }
+            idle.forEach(ImportFolder::close);
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Import.FileChoice;
+import dev.hedgerow.api.Import.ImportChoices;
+import dev.hedgerow.api.Import.ImportEnded;
+import dev.hedgerow.api.Import.ImportFile;
+import dev.hedgerow.api.Import.LoadImport;
+import dev.hedgerow.api.Import.LoadedImport;
+import dev.hedgerow.api.ImportEndpoints;
+import dev.hedgerow.api.ImportEndpoints.LoadImportRequest;
+import dev.hedgerow.api.ImportEndpoints.OfImport;
+import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
+import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Progress;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.rest.RowViews;
+import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.imports.ImportOptions;
+import dev.hedgerow.imports.ImportOptions.MissingNodes;
+import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.InputFile.TableChoice;
+import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * REST routes for imports of files, {@code /v1/imports}. The caller chooses the id of an import and
+ * sends its files, asks for proposals, and loads the last one.
+ */
+final class ImportRoutes {
+    private static final String ACTION = "import files";
+    private static final int ID_MAX = 64;
+    private static final int SAMPLE = 5;
+    private static final int NAME_CHARACTERS = 6;
+    private static final int ROWS_PER_REPORT = 1000;
+
+    private final ImportLoad.Target target;
+    private final ImportFolders folders;
+    private final Ids ids;
+
+    ImportRoutes(ImportLoad.Target target, Path uploads, Environment environment) {
+        this.target = target;
+        this.folders = new ImportFolders(uploads, environment);
+        this.ids = new Ids(environment);
+    }
+
+    public List<Route> routes() {
+        return List.of(
+                Route.of(ImportEndpoints.SEND_IMPORT_FILE, this::receive)
+                        .needs(AccessLevel.WRITE, ACTION),
+                Route.replying(ImportEndpoints.PROPOSE_IMPORT, this::propose)
+                        .needs(AccessLevel.WRITE, ACTION),
+                Route.replying(ImportEndpoints.LOAD_IMPORT, this::load)
+                        .needs(AccessLevel.WRITE, ACTION),
+                Route.of(ImportEndpoints.END_IMPORT, this::end).needs(AccessLevel.WRITE, ACTION));
+    }
+
+    private static String id(String id) {
+        if (!id.matches("[A-Za-z0-9-]{1,%d}".formatted(ID_MAX))) {
+            throw Call.invalid(
+                    "The id of an import has 1 to %d letters, digits and hyphens"
+                            .formatted(ID_MAX));
+        }
+        return id;
+    }
+
+    private ImportFile receive(Call call, SendImportFileRequest request) {
+        String name = request.file();
+        long bytes =
+                folders.open(call.principal().account(), id(request.id()), call.validity())
+                        .receive(name, call.stream());
+        return new ImportFile(name, bytes);
+    }
+
+    private ImportEnded end(Call call, OfImport request) {
+        folders.end(call.principal().account(), id(request.id()));
+        return new ImportEnded(id(request.id()));
+    }
+
+    private Reply propose(Call call, ProposeImportRequest request) {
+        Principal principal = call.principal();
+        ImportChoices body = request.body();
+        ImportFolder folder = folders.find(principal.account(), id(request.id()));
+        return answer(
+                call,
+                "proposal",
+                progress ->
+                        folder.use(() ->
+                                target.rows()
+                                        .analyze(
+                                                principal,
+                                                account ->
+                                                        account.bind(() ->
+                                                                proposed(
+                                                                        principal, body, folder,
+                                                                        account, progress)))));
+    }
+
+    private ImportProposal proposed(
+            Principal principal,
+            ImportChoices body,
+            ImportFolder folder,
+            ResourceAccount account,
+            InputFile.Progress client) {
+        InputFile.Progress progress =
+                (file, bytes, total) -> {
+                    folder.checkOpen();
+                    var _ =
+                            account.offCpu(() -> {
+                                client.read(file, bytes, total);
+                                return file;
+                            });
+                };
+        Map<String, FileChoice> choices = body.files().orElse(Map.of());
+        var options =
+                new ImportOptions(
+                        body.repeated()
+                                .map(Enum::name)
+                                .map(RepeatedKeys::valueOf)
+                                .orElse(RepeatedKeys.LAST),
+                        body.missing()
+                                .map(Enum::name)
+                                .map(MissingNodes::valueOf)
+                                .orElse(MissingNodes.CREATE),
+                        false,
+                        Optional.empty());
+
+        Proposal proposal =
+                folder.propose(
+                        path -> {
+                            String name = String.valueOf(path.getFileName());
+                            return input(path, Optional.ofNullable(choices.get(name)), progress);
+                        },
+                        options,
+                        body.graph()
+                                .map(graph ->
+                                        export ->
+                                                account.offCpu(
+                                                        () -> export(principal, graph, export))));
+        Map<String, List<Map<String, @Nullable Object>>> samples = new LinkedHashMap<>();
+        proposal.inputs().forEach(file -> samples.put(file.name(), file.first(SAMPLE)));
+        return new ImportProposal(
+                Schemas.print(proposal.schema()),
+                proposal.tables(),
+                proposal.problems(),
+                proposal.unused(),
+                proposal.queries(),
+                samples);
+    }
+
+    private static InputFile input(
+            Path path, Optional<FileChoice> choice, InputFile.Progress progress) {
+        Map<String, String> targets = new HashMap<>();
+        Set<String> leftOut = new HashSet<>();
+        Map<String, String> types = new HashMap<>();
+        Map<String, String> edges = new HashMap<>();
+        Map<String, InputFile.TableColumn> references = new HashMap<>();
+        choice.flatMap(FileChoice::columns)
+                .orElse(Map.of())
+                .forEach((column, each) -> {
+                    each.name().ifPresent(name -> targets.put(name, column));
+                    each.type().ifPresent(type -> types.put(column, type));
+                    each.edge().ifPresent(edge -> edges.put(column, edge));
+                    if (each.leftOut().orElse(false)) {
+                        leftOut.add(column);
+                    } else {
+                        each.refersTo()
+                                .ifPresent(other ->
+                                        references.put(column, InputFile.TableColumn.parse(other)));
+                    }
+                });
+        var table =
+                new TableChoice(
+                        choice.flatMap(FileChoice::type),
+                        choice.flatMap(FileChoice::node).orElse(false),
+                        choice.flatMap(FileChoice::key).orElse(List.of()),
+                        types,
+                        edges);
+        var dialect =
+                new InputFile.Dialect(
+                        choice.flatMap(FileChoice::encoding).map(InputFile.Dialect::charset),
+                        choice.flatMap(FileChoice::header),
+                        List.of(),
+                        choice.flatMap(FileChoice::dayFirst),
+                        choice.flatMap(FileChoice::skipBadRows).orElse(false));
+        return new InputFile(
+                path,
+                targets,
+                leftOut,
+                Set.of(),
+                Optional.empty(),
+                table.withReferences(references),
+                dialect,
+                progress);
+    }
+
+    /** Writes the rows of a graph to a file. Returns its schema. */
+    private Schema export(Principal principal, String graph, Path file) {
+        try (var writer =
+                new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
+            // the import changes the head, whatever is released
+            var head = target.rows().pin(principal, graph, ViewAddress.MAIN, false);
+            target.rows().export(principal, graph, head, writer);
+            return target.schemas().show(principal, graph, head.address(), false).schema();
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "The rows of %s cannot be written".formatted(graph));
+        }
+    }
+
+    private Reply load(Call call, LoadImportRequest request) {
+        Principal principal = call.principal();
+        LoadImport body = request.body();
+        ImportFolder folder = folders.find(principal.account(), id(request.id()));
+        return answer(
+                call,
+                "written",
+                progress -> {
+                    String prefix = principal.scope().branches().orElse("");
+                    var load =
+                            new ImportLoad(
+                                    target,
+                                    principal,
+                                    folder,
+                                    new ImportLoad.Request(
+                                            body.graph(),
+                                            prefix + "import-" + shortId(),
+                                            body.message().orElse("Import files"),
+                                            (rows, _) -> {
+                                                if (rows % ROWS_PER_REPORT == 0) {
+                                                    progress.read("rows", rows, 0);
+                                                }
+                                            }));
+                    ImportLoad.Loaded loaded =
+                            body.create().orElse(false) ? load.create() : load.update();
+                    return new LoadedImport(RowViews.written(loaded.written()), loaded.review());
+                });
+    }
+
+    /** Random characters, for the name of a branch that people read. */
+    private String shortId() {
+        String id = ids.body();
+        return id.substring(id.length() - NAME_CHARACTERS);
+    }
+
+    private static Reply answer(Call call, String name, Function<InputFile.Progress, Object> work) {
+        return Progress.reply(
+                call,
+                name,
+                progress ->
+                        work.apply((unit, done, total) -> progress.report(done, total, unit, "")));
+    }
+}

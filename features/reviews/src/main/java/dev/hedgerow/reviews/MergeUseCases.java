@@ -1,0 +1,463 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.BranchUseCases;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Previews and executes merges of branches, also those that reviews ask for, and undoes them. */
+final class MergeUseCases {
+    /** How often a merge of a review starts again after commits on its branches. */
+    private static final int ATTEMPTS = 10;
+
+    private static final int SUFFIX_BYTES = 4;
+
+    /** A condition that no branch satisfies. */
+    private static final MergeRequest.Heads NEVER =
+            MergeRequest.Heads.into(Optional.of(CommitTimestamp.ZERO));
+
+    private final Core core;
+    private final Authorizer authorizer;
+    private final ReviewUseCases reviews;
+    private final BranchUseCases branches;
+    private final Checks checks;
+
+    MergeUseCases(
+            Core core,
+            Authorizer authorizer,
+            ReviewUseCases reviews,
+            BranchUseCases branches,
+            Checks checks) {
+        this.checks = checks;
+        this.reviews = reviews;
+        this.branches = branches;
+        this.core = core;
+        this.authorizer = authorizer;
+    }
+
+    /**
+     * A request to merge.
+     *
+     * @param resolutions by the conflict's id
+     * @param message may be empty
+     */
+    public record Merge(
+            MergeRequest.Source source,
+            String from,
+            String into,
+            Map<String, MergeRequest.Resolution> resolutions,
+            Optional<MergeRequest.Resolution> otherwise,
+            MergeRequest.Heads ifHeads,
+            String message,
+            Optional<String> key) {
+        public Merge {
+            resolutions = Collections.unmodifiableMap(new LinkedHashMap<>(resolutions));
+        }
+    }
+
+    /**
+     * What the merge of a review would do now, with its decisions.
+     *
+     * @param from the head of the merged branch
+     * @param into the head of the target branch
+     * @param conflicts without a decision that applies
+     * @param violations why the merge would be refused otherwise
+     * @param checks of the target branch, on the result
+     * @param changedChecks the names of checks that the merge adds, alters or removes, or whose
+     *     names or search indexes it changes
+     * @param schema how the merge changes the schema
+     * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
+     */
+    public record Effect(
+            CommitTimestamp from,
+            CommitTimestamp into,
+            Counts counts,
+            long conflicts,
+            List<Violation> violations,
+            Checks.Result checks,
+            List<String> changedChecks,
+            List<SchemaStep> schema,
+            List<String> brokenQueries) {
+        public Effect {
+            violations = List.copyOf(violations);
+
+            changedChecks = List.copyOf(changedChecks);
+            schema = List.copyOf(schema);
+            brokenQueries = List.copyOf(brokenQueries);
+        }
+
+        /** The checks that have rows on the result, or cannot run on it. */
+        public List<String> failedChecks() {
+            return checks.failed();
+        }
+
+        /** Why checks cannot run, by name. */
+        public Map<String, String> checksNotRun() {
+            return checks.notRun();
+        }
+    }
+
+    /** The result of the merge, with the name of the graph. */
+    public record Merged(String graph, MergeOutcome outcome) {}
+
+    /** The preview of a merge, with the name of the graph. */
+    public record NamedPreview(String graph, MergePreview preview, List<String> schema) {
+        public NamedPreview {
+            schema = List.copyOf(schema);
+        }
+    }
+
+    /**
+     * A request to preview a merge without resolutions.
+     *
+     * @param ifHeads the preview is refused unless the branches have these heads
+     */
+    public record Preview(
+            MergeRequest.Source source,
+            String from,
+            String into,
+            MergeRequest.Heads ifHeads,
+            MergePreview.Page listing) {}
+
+    /** Previews a merge. Writes nothing. */
+    public NamedPreview preview(Principal principal, String graph, Preview requested) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a merge", graph);
+        var request =
+                MergeRequest.of(requested.from(), requested.into(), principal.actor())
+                        .source(requested.source());
+        MergePreview preview =
+                core.engine()
+                        .charged(
+                                principal.account(),
+                                () -> open.previewMerge(request, requested.listing()));
+        checkHead(requested.into(), preview.into(), requested.ifHeads().into());
+        checkHead(requested.from(), preview.from(), requested.ifHeads().from());
+        return new NamedPreview(
+                open.entry().name(),
+                preview,
+                preview.schemaSteps().stream().map(SchemaStep::toString).toList());
+    }
+
+    private static void checkHead(
+            String branch, CommitTimestamp head, Optional<CommitTimestamp> requested) {
+        if (requested.isPresent() && !requested.get().equals(head)) {
+            throw moved(branch, head);
+        }
+    }
+
+    /** The failure of a request that expects another head of a branch. */
+    public static HedgerowException moved(String branch, CommitTimestamp head) {
+        return HedgerowException.of(
+                Failure.PRECONDITION_FAILED,
+                "The head of the branch %s is now %s; preview the merge again"
+                        .formatted(branch, head));
+    }
+
+    /**
+     * Merges a branch. If a review asks for this merge, its checks run, and it ends.
+     *
+     * @param progress an exception from it ends a large merge, and nothing is written
+     */
+    public Merged merge(
+            Principal principal, String graph, Merge merge, MergeRequest.Progress progress) {
+        Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
+        var request =
+                new MergeRequest(
+                        merge.source(),
+                        merge.from(),
+                        merge.into(),
+                        merge.resolutions(),
+                        merge.otherwise(),
+                        merge.ifHeads(),
+                        merge.message(),
+                        principal.actor(),
+                        idempotency(principal, merge.key()));
+        Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
+        if (review.isEmpty()) {
+            return new Merged(open.entry().name(), merge(principal, open, request, progress));
+        }
+        String remedy = "merge the review %s with a reason".formatted(review.get().id());
+        var gate = new Gate(review.get(), "", remedy, _ -> {});
+        return new Merged(
+                open.entry().name(),
+                replayed(principal, open, review.get(), request)
+                        .orElseGet(() -> checked(principal, open, request, gate, progress)));
+    }
+
+    private Optional<IdempotencyKey> idempotency(Principal principal, Optional<String> key) {
+        return principal
+                .own(key)
+                .map(text -> new IdempotencyKey(text, core.environment().clock().instant()));
+    }
+
+    private MergeOutcome merge(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            MergeRequest.Progress progress) {
+        return core.engine()
+                .merge(principal.origin(), principal.account(), graph, request, progress);
+    }
+
+    /**
+     * A request to merge the branch of a review, with its decisions.
+     *
+     * @param ifDecisions the digest of the decisions that the caller has seen
+     * @param message empty for the title and message of the review
+     * @param reason why the branch is merged although a check fails; the commit records it
+     */
+    public record ReviewMerge(
+            MergeRequest.Heads ifHeads,
+            Optional<String> ifDecisions,
+            Optional<String> message,
+            Optional<String> reason,
+            Optional<String> key) {}
+
+    /**
+     * Merges the commits and decisions that the caller has seen, if the checks of the target branch
+     * pass.
+     *
+     * @throws HedgerowException CHECK_FAILED; FORBIDDEN by the protection of the branch, or for a
+     *     reason without the right to administer; WRONG_STATE if the review has ended;
+     *     PRECONDITION_FAILED
+     */
+    public Merged merge(
+            Principal principal,
+            String graph,
+            String id,
+            ReviewMerge requested,
+            MergeRequest.Progress progress) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "merge", graph);
+        Review review = reviews.find(open, id);
+        var _ = authorizer.branch(principal, "merge", graph, review.into());
+        authorizer.checkStorage(principal);
+        // read once: the checks and the merge must use the same decisions
+        var decisions = reviews.decisions(open, review);
+        var request =
+                new MergeRequest(
+                        MergeRequest.Source.BRANCH,
+                        review.from(),
+                        review.into(),
+                        ReviewUseCases.merge(review, decisions).resolutions(),
+                        Optional.empty(),
+                        MergeRequest.Heads.into(requested.ifHeads().into()),
+                        message(review, requested),
+                        principal.actor(),
+                        idempotency(principal, requested.key()));
+        Optional<MergeOutcome> earlier = replayed(principal, open, review, request);
+        if (earlier.isPresent()) {
+            return new Merged(open.entry().name(), earlier.get());
+        }
+        var _ = ReviewUseCases.requireOpen(review);
+        CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
+        MergeRules.requireSeen(principal, review, decisions, requested.ifDecisions());
+        Consumer<Effect> rules =
+                effect -> {
+                    if (!effect.from().equals(seen)) {
+                        throw MergeRules.unseenCommits(review, effect.from());
+                    }
+                    Optional<String> objection =
+                            MergeRules.objection(principal, open, review, effect);
+                    if (objection.isPresent()) {
+                        throw HedgerowException.of(Failure.FORBIDDEN, objection.get());
+                    }
+                };
+        var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
+        return new Merged(open.entry().name(), checked(principal, open, request, gate, progress));
+    }
+
+    /** The merge that an earlier request with the same idempotency key has made. */
+    private Optional<MergeOutcome> replayed(
+            Principal principal, Graph graph, Review review, MergeRequest request) {
+        // a replay is answered before the condition is tested
+        if (request.idempotencyKey().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<MergeOutcome.Merged> earlier =
+                graph.merge(request.ifHeads(NEVER)) instanceof MergeOutcome.Merged merged
+                        ? Optional.of(merged)
+                        : Optional.empty();
+        // the node can have stopped between the merge and the end of the review
+        earlier.filter(each -> each.commit().isAfter(review.commit()))
+                .ifPresent(each ->
+                        reviews.merged(
+                                principal, graph.id(), review.id(), Optional.of(each.commit())));
+        return earlier.map(MergeOutcome.class::cast);
+    }
+
+    /**
+     * What the merge of a review has to pass.
+     *
+     * @param reason to merge although a check fails; may be empty
+     * @param remedy how to give one
+     * @param rules throws if the caller may not make a merge with this effect
+     */
+    private record Gate(Review review, String reason, String remedy, Consumer<Effect> rules) {}
+
+    /** Merges what the checks have passed. If a branch gets a commit meanwhile, they run again. */
+    private MergeOutcome checked(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Gate gate,
+            MergeRequest.Progress progress) {
+        Review review = gate.review();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Effect effect =
+                    reviews.freshEffect(principal, graph, review, request)
+                            .orElseThrow(() ->
+                                    HedgerowException.of(
+                                            Failure.BRANCH_NOT_FOUND,
+                                            "A branch of the review %s was deleted"
+                                                    .formatted(review.id())));
+            checkHead(request.into(), effect.into(), request.ifHeads().into());
+            checkHead(request.from(), effect.from(), request.ifHeads().from());
+            gate.rules().accept(effect);
+            if (effect.conflicts() > 0) {
+                // this result is not the final one, so its checks prove nothing
+                MergePreview preview =
+                        core.engine()
+                                .charged(
+                                        principal.account(),
+                                        () -> graph.previewMerge(request, MergePreview.Page.FIRST));
+                if (preview.inConflict() > 0) {
+                    return new MergeOutcome.Conflicts(preview.conflicts(), preview.inConflict());
+                }
+                continue;
+            }
+            checks.requirePassed(
+                    principal,
+                    effect.checks(),
+                    gate.reason(),
+                    "The result of the merge",
+                    gate.remedy());
+            var heads =
+                    new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
+            MergeOutcome outcome = merge(principal, graph, request.ifHeads(heads), progress);
+            switch (outcome) {
+                case MergeOutcome.Merged merged ->
+                        reviews.merged(
+                                principal, graph.id(), review.id(), Optional.of(merged.commit()));
+                case MergeOutcome.UpToDate _ ->
+                        reviews.merged(principal, graph.id(), review.id(), Optional.empty());
+                case MergeOutcome.Conflicts _,
+                        MergeOutcome.Rejected _,
+                        MergeOutcome.HeadMoved _ -> {}
+            }
+            if (!(outcome instanceof MergeOutcome.HeadMoved)) {
+                return outcome;
+            }
+        }
+        throw HedgerowException.of(
+                Failure.TRANSACTION_CONFLICT,
+                "'%s' or '%s' got commits while the checks ran, %d times; nothing was merged, try again"
+                        .formatted(review.from(), review.into(), ATTEMPTS));
+    }
+
+    /** The same for a repeated request, whatever has been merged meanwhile. */
+    private static String message(Review review, ReviewMerge requested) {
+        String message =
+                requested
+                        .message()
+                        .filter(text -> !text.isBlank())
+                        .orElseGet(() ->
+                                review.message().startsWith(review.title())
+                                        ? review.message()
+                                        : (review.title() + "\n\n" + review.message()).strip());
+        String reason = Checks.reason(requested.reason());
+        return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
+    }
+
+    /**
+     * Opens a review that undoes the merge of another one. Its branch starts at the merge, and has
+     * the state before it. So later commits on the target branch stay, and are conflicts where they
+     * changed the same values.
+     *
+     * @throws HedgerowException WRONG_STATE if the review has no merge; HISTORY_GONE
+     */
+    public ReviewUseCases.ReviewDetails undo(
+            Principal principal, String graph, String id, Optional<String> key) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "undo a merge", graph);
+        Review review = reviews.find(open, id);
+        CommitTimestamp merge =
+                review.end()
+                        .flatMap(ReviewUseCases.End::commit)
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.WRONG_STATE,
+                                        "The review %s has no merge that could be undone"
+                                                .formatted(id)));
+        Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
+        Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
+        boolean schemaStays =
+                Schemas.compare(
+                                open.schema(previous.schemaVersion()),
+                                open.schema(merged.schemaVersion()))
+                        .stream()
+                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
+        if (merged.counts().total() == 0 && schemaStays) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
+                            .formatted(id));
+        }
+        // nobody can have prepared a branch of this name, and a repeated request finds its own
+        String secret = principal.own(key).orElseGet(new Ids(core.environment())::body);
+        String branch =
+                "undo/%s-%s"
+                        .formatted(
+                                id,
+                                HexFormat.of().formatHex(Digests.sha256(secret), 0, SUFFIX_BYTES));
+        createBranch(principal, graph, branch, merge);
+        CommitTimestamp before = previous.id();
+        String title = Review.title("Undo: " + review.title(), branch);
+        var revert =
+                new BranchUseCases.RevertTo(
+                        branch, before.toString(), Optional.empty(), title, Optional.empty());
+        var _ = branches.revertTo(principal, graph, revert, _ -> {});
+        String message =
+                "Restores the rows that the merge %s of %s changed. The schema %s."
+                        .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
+        var request =
+                new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
+        return reviews.open(principal, graph, request, key);
+    }
+
+    /** A repeated request continues with the branch. */
+    private void createBranch(
+            Principal principal, String graph, String branch, CommitTimestamp from) {
+        try {
+            var at = new ViewAddress.AtCommit(from);
+            var _ = branches.create(principal, graph, branch, at, Optional.empty());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.ALREADY_EXISTS) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphQueries;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.SavedQuery;
+import dev.hedgerow.core.SavedQuery.Kind;
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.RecordedStep;
+import dev.hedgerow.operations.RetryPolicy;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
+import dev.hedgerow.query.LockClaim;
+import dev.hedgerow.query.MaterializationLocks;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.query.Release;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The gate of releases: a commit reaches readers only after the checks of its branch have passed on
+ * it. As an operation, it promotes the newest commit.
+ */
+public final class Promotions implements OperationType<Promotions.Request> {
+    public static final String KIND = "promote";
+
+    private static final Duration PREPARATION = Duration.ofMinutes(10);
+
+    private final Core core;
+    private final Queries queries;
+    private final Checks checks;
+
+    public Promotions(Core core, Checks checks) {
+        this.core = core;
+        this.queries = core.queries();
+        this.checks = checks;
+    }
+
+    /** The stored request, with the id of the graph. */
+    public record Request(String graph, String branch) {}
+
+    @Override
+    public String kind() {
+        return KIND;
+    }
+
+    @Override
+    public Class<Request> request() {
+        return Request.class;
+    }
+
+    @Override
+    public List<Target> targets(Request request) {
+        return RequestOperation.targets(request.graph(), request.branch());
+    }
+
+    /** It outlasts the longest lease of the materialization lock. */
+    @Override
+    public RetryPolicy retry() {
+        return new RetryPolicy(
+                RetryPolicy.ATTEMPTS_MAX,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(90),
+                Set.of(Failure.INTERNAL, Failure.CORRUPT));
+    }
+
+    @Override
+    public void run(Request request, Steps steps) {
+        steps.output(
+                Map.of(
+                        "commit",
+                        promote(
+                                steps,
+                                core.graphs().open(new GraphId(request.graph())),
+                                request.branch(),
+                                Optional.empty())));
+    }
+
+    /**
+     * Takes the materialization lock, runs the checks and pins the commit, as the step {@code
+     * promote} of an operation.
+     *
+     * @param commit the newest one if empty
+     * @throws HedgerowException CHECK_FAILED; LOCKED
+     */
+    public CommitTimestamp promote(
+            Steps steps, Graph graph, String branch, Optional<CommitTimestamp> commit) {
+        for (RecordedStep step : core.operations().steps(steps.id())) {
+            if (step.name().equals(KIND)) {
+                return Operations.result(step, CommitTimestamp.class);
+            }
+        }
+        Origin origin = steps.origin();
+        String account = "operations of " + origin.tenant();
+        var reader =
+                new Principal(
+                        account,
+                        account,
+                        origin.actor(),
+                        origin.tenant(),
+                        AccessLevel.READ,
+                        Principal.Scope.TENANT);
+        MaterializationLocks locks = queries.locks();
+        LockClaim claim = locks.acquire(graph.id(), steps.id(), MaterializationLocks.LEASE);
+        try (var _ = locks.hold(claim, MaterializationLocks.LEASE)) {
+            Release.Version version = checked(reader, graph, branch, commit, "");
+            return steps.commit(
+                    KIND,
+                    CommitTimestamp.class,
+                    tx ->
+                            queries.releases()
+                                    .promote(tx, graph, branch, version, claim, origin.actor())
+                                    .commit());
+        }
+    }
+
+    /** Ending a release shows the newest commit to readers, so that has to pass too. */
+    public void checkBeforeFollow(Principal principal, Graph graph, String branch) {
+        if (queries.releases()
+                        .find(graph, branch)
+                        .filter(release -> !release.commit().equals(graph.head(branch)))
+                        .isPresent()
+                && saved(graph, branch).stream().anyMatch(query -> query.kind() == Kind.CHECK)) {
+            var _ = checked(principal, graph, branch, Optional.empty(), "");
+        }
+    }
+
+    /**
+     * Reads a commit into memory, waits for its vectors, and runs the checks on it.
+     *
+     * @param reason to proceed although a check fails; may be empty
+     */
+    public Release.Version checked(
+            Principal principal,
+            Graph graph,
+            String branch,
+            Optional<CommitTimestamp> commit,
+            String reason) {
+        Release.Version version =
+                queries.releases()
+                        .prepare(
+                                graph,
+                                branch,
+                                commit,
+                                core.environment().clock().deadline(PREPARATION));
+        var _ = queries.awaitVectors(graph, version.view(), PREPARATION, false);
+        Checks.Result result =
+                checks.run(
+                        principal,
+                        graph,
+                        queries.versions(graph, version.view(), version.view(), PREPARATION),
+                        saved(graph, branch));
+        checks.requirePassed(
+                principal,
+                result,
+                reason,
+                "The commit " + version.commit(),
+                "promote it with a reason");
+        return version.because(reason);
+    }
+
+    private static List<SavedQuery> saved(Graph graph, String branch) {
+        return GraphQueries.all(graph, new ViewAddress.Head(branch), graph.head(branch));
+    }
+}

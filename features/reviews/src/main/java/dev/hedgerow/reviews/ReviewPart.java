@@ -1,0 +1,67 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.BranchUseCases;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.database.host.TextEraser;
+import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The reviews of a graph and their decisions. */
+record ReviewPart(Core core, Events events) implements GraphPart, BranchUseCases.ReviewLog {
+    @Override
+    public String name() {
+        return "reviews";
+    }
+
+    @Override
+    public List<KeyRange> keys(GraphId graph) {
+        return ReviewStore.keys(graph);
+    }
+
+    @Override
+    public List<Graphs.Attachment> attachments() {
+        return ReviewStore.attachments();
+    }
+
+    @Override
+    public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
+        var end =
+                new ReviewUseCases.End(
+                        actor,
+                        core.environment().clock().instant(),
+                        Optional.empty(),
+                        "The branch %s was deleted.".formatted(branch));
+        ReviewStore.closeAll(tx, events, graph, branch, end);
+    }
+
+    /** Erases decisions, which have to be made again, and texts. */
+    @Override
+    public long redact(GraphId graph, Erasure.Mentions mentions, CommitTimestamp upTo) {
+        var eraser = new TextEraser(core.store(), upTo);
+        return eraser.erase(
+                        ReviewStore.keys(graph).getLast(),
+                        key -> mentions.conflicts().test(key.tuple().string(3)))
+                + eraser.redact(
+                        Map.of(ReviewStore.changes(graph), ReviewStore.TEXTS), mentions.texts());
+    }
+
+    @Override
+    public KeyRange changes(GraphId graph) {
+        return ReviewStore.changes(graph);
+    }
+
+    @Override
+    public Map<String, CommitTimestamp> changed(Reader reader, GraphId graph) {
+        return ReviewStore.changed(reader, graph);
+    }
+}

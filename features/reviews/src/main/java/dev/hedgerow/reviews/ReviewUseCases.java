@@ -1,0 +1,498 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * Requests to merge a branch, which wait for a caller who may. {@link MergeUseCases} merges, and
+ * ends the review of the branches.
+ */
+public final class ReviewUseCases {
+    private static final int TITLE_MAX = 200;
+    private static final int MESSAGE_MAX = 2_000;
+    private static final int DECISIONS_MAX = 10_000;
+    private static final String PREFIX = "rv_";
+
+    /** A page of reviews has no effects after this time. */
+    private static final Duration PAGE = Duration.ofSeconds(1);
+
+    private final Core core;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor once;
+    private final Ids ids;
+    private final Events events;
+    private final ReviewEffects effects;
+
+    ReviewUseCases(
+            Core core,
+            Authorizer authorizer,
+            IdempotentExecutor once,
+            Checks checks,
+            Events events) {
+        this.core = core;
+        this.authorizer = authorizer;
+        this.once = once;
+        this.events = events;
+        this.ids = new Ids(core.environment());
+        this.effects = new ReviewEffects(core.queries(), checks);
+    }
+
+    /** The state of a review. */
+    public enum State {
+        /** It waits for a reviewer. */
+        OPEN,
+        /** It waits for its author. */
+        RETURNED,
+        MERGED,
+        CLOSED;
+
+        /** Whether it has not ended. */
+        public boolean isOpen() {
+            return this == OPEN || this == RETURNED;
+        }
+    }
+
+    /** The last time that a reviewer gave the review back to its author. */
+    public record Return(String actor, Instant at, String message) {}
+
+    /**
+     * The end of a review.
+     *
+     * @param actor who merged or closed it
+     * @param commit of the merge; empty if it was closed or there was nothing to merge
+     * @param reason why it was closed; empty for a merge
+     */
+    public record End(String actor, Instant at, Optional<CommitTimestamp> commit, String reason) {}
+
+    /**
+     * A request to merge a branch.
+     *
+     * @param id {@code rv_…}; sorts by age
+     * @param author who asked
+     * @param commit the newest commit of {@code from} when the author asked
+     * @param revised whether the author has asked again with another commit
+     */
+    public record Review(
+            String id,
+            String from,
+            String into,
+            String title,
+            String message,
+            String author,
+            Instant created,
+            CommitTimestamp commit,
+            boolean revised,
+            State state,
+            Optional<Return> returned,
+            Optional<End> end) {
+        /** The title of a request without one: the first line of its message. */
+        public static String title(String message, String from) {
+            String line = message.strip().lines().findFirst().orElse("Merge " + from);
+            return line.length() <= TITLE_MAX ? line : line.substring(0, TITLE_MAX - 1) + "…";
+        }
+
+        private Review in(State next, Optional<Return> back, Optional<End> ended) {
+            return new Review(
+                    id, from, into, title, message, author, created, commit, revised, next, back,
+                    ended);
+        }
+
+        /** The review after its merge or closure. */
+        public Review ended(State last, End how) {
+            return in(last, returned, Optional.of(how));
+        }
+    }
+
+    /**
+     * A review with the name of its graph.
+     *
+     * @param effect empty if the review has ended, or there was no time
+     * @param decisions the digest of the decisions that the effect includes
+     * @param objection why the protection of the target branch does not let the caller merge
+     */
+    public record ReviewDetails(
+            String graph,
+            Review review,
+            Optional<MergeUseCases.Effect> effect,
+            String decisions,
+            Optional<String> objection) {
+        private ReviewDetails(Graph graph, Review review) {
+            this(graph.entry().name(), review, Optional.empty(), "", Optional.empty());
+        }
+    }
+
+    /** Reviews with the position of the next page; empty on the last one. */
+    public record Page(String graph, List<ReviewDetails> reviews, Optional<String> next) {
+        public Page {
+            reviews = List.copyOf(reviews);
+        }
+    }
+
+    /**
+     * A decision about a conflict.
+     *
+     * @param conflict the id of the conflict
+     * @param digest of the three values that it had; the decision only applies to them
+     */
+    public record Decision(
+            String conflict, String digest, Resolution.Choice choice, String actor, Instant at) {}
+
+    /** A decision to store; without a choice, the one before is withdrawn. */
+    public record DecisionRequest(
+            String conflict, String digest, Optional<Resolution.Choice> choice) {}
+
+    /** A page of what the merge of a review would do, and the decisions of the review. */
+    public record PreviewPage(
+            String graph, MergePreview preview, Map<String, Decision> decisions) {}
+
+    /**
+     * A request to open a review.
+     *
+     * @param title empty for the first line of the message
+     */
+    public record OpenRequest(String from, String into, Optional<String> title, String message) {}
+
+    /**
+     * Asks for a merge. Two branches have at most one review that has not ended: a further request
+     * replaces its title, message and commit, and opens it again if it was returned.
+     *
+     * @throws HedgerowException FORBIDDEN if the caller cannot write to {@code from}
+     */
+    public ReviewDetails open(
+            Principal principal, String graph, OpenRequest request, Optional<String> key) {
+        Graph open = authorizer.branch(principal, "ask for a merge", graph, request.from());
+        if (request.from().equals(request.into())) {
+            throw invalid("A branch cannot be merged into itself: %s".formatted(request.from()));
+        }
+        limit("message", request.message(), MESSAGE_MAX);
+        String title =
+                request.title()
+                        .filter(text -> !text.isBlank())
+                        .orElseGet(() -> Review.title(request.message(), request.from()));
+        limit("title", title, TITLE_MAX);
+        var asked =
+                new Review(
+                        PREFIX + ids.body(),
+                        request.from(),
+                        request.into(),
+                        title,
+                        request.message(),
+                        principal.actor(),
+                        now(),
+                        open.head(request.from()),
+                        false,
+                        State.OPEN,
+                        Optional.empty(),
+                        Optional.empty());
+        String act = "review %s %s".formatted(open.id(), request);
+        String id =
+                once.of(open.id())
+                        .execute(
+                                principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
+                        .text();
+        return get(principal, graph, id);
+    }
+
+    private static void limit(String what, String text, int max) {
+        if (text.length() > max) {
+            throw invalid("The %s has at most %,d characters".formatted(what, max));
+        }
+    }
+
+    /**
+     * The reviews before the given one, newest first.
+     *
+     * @param state empty for all
+     */
+    public Page list(
+            Principal principal,
+            String graph,
+            Optional<State> state,
+            Optional<String> before,
+            int limit) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "list reviews", graph);
+        ReviewStore.Found found;
+        try (var snapshot = core.store().snapshot()) {
+            found = ReviewStore.list(snapshot, open.id(), state, before, limit);
+        }
+        var clock = core.environment().clock();
+        var deadline = clock.deadline(PAGE);
+        var reviews = new ArrayList<ReviewDetails>();
+        for (Review review : found.reviews()) {
+            reviews.add(
+                    deadline.passed(clock)
+                            ? new ReviewDetails(open, review)
+                            : details(principal, open, review));
+        }
+        return new Page(open.entry().name(), reviews, found.next());
+    }
+
+    public ReviewDetails get(Principal principal, String graph, String id) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
+        return details(principal, open, find(open, id));
+    }
+
+    private ReviewDetails details(Principal principal, Graph graph, Review review) {
+        if (!review.state().isOpen()) {
+            return new ReviewDetails(graph, review);
+        }
+        Map<String, Decision> decisions = decisions(graph, review);
+        return ReviewEffects.available(
+                        () -> effects.of(principal, graph, review.id(), merge(review, decisions)))
+                .map(effect ->
+                        new ReviewDetails(
+                                graph.entry().name(),
+                                review,
+                                Optional.of(effect),
+                                ReviewStore.digest(decisions),
+                                MergeRules.objection(principal, graph, review, effect)))
+                .orElseGet(() -> new ReviewDetails(graph, review));
+    }
+
+    /**
+     * @throws HedgerowException NOT_FOUND
+     */
+    Review find(Graph graph, String id) {
+        try (var snapshot = core.store().snapshot()) {
+            return ReviewStore.find(snapshot, graph.id(), id).orElseThrow(() -> missing(graph, id));
+        }
+    }
+
+    /** The review of two branches that has not ended. */
+    Optional<Review> findOpen(Graph graph, String from, String into) {
+        try (var snapshot = core.store().snapshot()) {
+            return ReviewStore.open(snapshot, graph.id(), from, into);
+        }
+    }
+
+    /** Runs the checks again, since they can depend on the time. Empty if a branch was deleted. */
+    Optional<MergeUseCases.Effect> freshEffect(
+            Principal principal, Graph graph, Review review, MergeRequest merge) {
+        effects.forget(graph, review.id());
+        return effects.of(principal, graph, review.id(), merge);
+    }
+
+    Map<String, Decision> decisions(Graph graph, Review review) {
+        try (var snapshot = core.store().snapshot()) {
+            return ReviewStore.decisions(snapshot, graph.id(), review.id());
+        }
+    }
+
+    /** The merge that a review asks for, with its decisions. */
+    static MergeRequest merge(Review review, Map<String, Decision> decisions) {
+        return MergeRequest.of(review.from(), review.into(), review.author())
+                .resolving(ReviewStore.resolutions(decisions));
+    }
+
+    /** A page of the conflicts of a review, each with its decision. */
+    public PreviewPage conflicts(
+            Principal principal, String graph, String id, Optional<String> after, int limit) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
+        Review review = requireOpen(find(open, id));
+        var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
+        var request = MergeRequest.of(review.from(), review.into(), principal.actor());
+        return new PreviewPage(
+                open.entry().name(),
+                core.engine()
+                        .charged(principal.account(), () -> open.previewMerge(request, listing)),
+                decisions(open, review));
+    }
+
+    /** A page of the changes that the merge would make, with the decisions of the review. */
+    public PreviewPage changes(
+            Principal principal, String graph, String id, Difference.Selection selection) {
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
+        Review review = requireOpen(find(open, id));
+        var listing = new MergePreview.Page(selection, 0, Optional.empty());
+        MergeRequest request = merge(review, decisions(open, review));
+        var preview =
+                core.engine()
+                        .charged(principal.account(), () -> open.previewMerge(request, listing));
+        return new PreviewPage(open.entry().name(), preview, Map.of());
+    }
+
+    /**
+     * Stores decisions about conflicts. Each replaces the one before for the same conflict.
+     *
+     * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
+     */
+    public ReviewDetails decide(
+            Principal principal,
+            String graph,
+            String id,
+            List<DecisionRequest> decisions,
+            Optional<String> key) {
+        decisions.forEach(each -> MergeConflict.requireResolvable(each.conflict()));
+        return change(
+                principal,
+                graph,
+                id,
+                new Action("decide about conflicts", decisions.toString(), key),
+                (tx, changed) -> {
+                    for (DecisionRequest each : decisions) {
+                        if (each.choice().isEmpty()) {
+                            ReviewStore.delete(tx, changed.graph(), id, each.conflict());
+                        } else {
+                            var decision =
+                                    new Decision(
+                                            each.conflict(),
+                                            each.digest(),
+                                            each.choice().get(),
+                                            principal.actor(),
+                                            now());
+                            ReviewStore.put(tx, changed.graph(), id, decision);
+                        }
+                    }
+                    if (ReviewStore.decisions(tx, changed.graph(), id).size() > DECISIONS_MAX) {
+                        throw HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "A review has at most %,d decisions: merge with a policy for the others"
+                                        .formatted(DECISIONS_MAX));
+                    }
+                    return changed.review();
+                });
+    }
+
+    /**
+     * Gives a review back to its author, with a message that says what to change.
+     *
+     * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
+     */
+    public ReviewDetails giveBack(
+            Principal principal, String graph, String id, String message, Optional<String> key) {
+        if (message.isBlank()) {
+            throw invalid("The message is empty: say what the author should change");
+        }
+        limit("message", message, MESSAGE_MAX);
+        return change(
+                principal,
+                graph,
+                id,
+                new Action("return a review", message, key),
+                (_, changed) ->
+                        changed.review()
+                                .in(
+                                        State.RETURNED,
+                                        Optional.of(new Return(principal.actor(), now(), message)),
+                                        Optional.empty()));
+    }
+
+    /**
+     * Closes a review without a merge. Its author can do that too.
+     *
+     * @param reason for the author; may be empty
+     */
+    public ReviewDetails close(
+            Principal principal, String graph, String id, String reason, Optional<String> key) {
+        limit("reason", reason, MESSAGE_MAX);
+        var end = new End(principal.actor(), now(), Optional.empty(), reason.strip());
+        return change(
+                principal,
+                graph,
+                id,
+                new Action("close a review", reason, key),
+                (_, changed) -> changed.review().ended(State.CLOSED, end));
+    }
+
+    /** An action on a review, with its arguments as text. */
+    private record Action(String name, String arguments, Optional<String> key) {}
+
+    private record Changed(GraphId graph, Review review) {}
+
+    /**
+     * Changes a review that has not ended.
+     *
+     * @throws HedgerowException FORBIDDEN if the caller can write neither to the target branch nor,
+     *     to close the review, to the other one; WRONG_STATE if the review has ended
+     */
+    private ReviewDetails change(
+            Principal principal,
+            String graph,
+            String id,
+            Action action,
+            BiFunction<Transaction, Changed, Review> change) {
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, action.name(), graph);
+        var keys = once.of(open.id());
+        keys.execute(
+                principal,
+                action.key(),
+                "%s %s %s %s".formatted(action.name(), open.id(), id, action.arguments()),
+                tx -> {
+                    Review review =
+                            ReviewStore.find(tx, open.id(), id)
+                                    .orElseThrow(() -> missing(open, id));
+                    var _ = requireOpen(review);
+                    boolean own =
+                            action.name().startsWith("close")
+                                    && open.findBranch(tx, review.from())
+                                            .filter(from -> Authorizer.mayWrite(principal, from))
+                                            .isPresent();
+                    if (!own) {
+                        var _ = authorizer.branch(principal, action.name(), graph, review.into());
+                    }
+                    var changed = new Changed(open.id(), review);
+                    ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
+                    return id;
+                });
+        return new ReviewDetails(open, find(open, id));
+    }
+
+    /**
+     * @throws HedgerowException WRONG_STATE
+     */
+    static Review requireOpen(Review review) {
+        if (!review.state().isOpen()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The review %s is not open: it was %s by %s"
+                            .formatted(
+                                    review.id(),
+                                    review.state() == State.MERGED ? "merged" : "closed",
+                                    review.end().map(End::actor).orElse("?")));
+        }
+        return review;
+    }
+
+    /** Ends a review after the merge of its branches, unless it has ended otherwise. */
+    void merged(Principal principal, GraphId graph, String id, Optional<CommitTimestamp> commit) {
+        var end = new End(principal.actor(), now(), commit, "");
+        var _ = core.store().transact(tx -> ReviewStore.merged(tx, events, graph, id, end));
+    }
+
+    private Instant now() {
+        return core.environment().clock().instant();
+    }
+
+    private static HedgerowException missing(Graph graph, String id) {
+        return HedgerowException.of(
+                Failure.NOT_FOUND,
+                "The graph %s has no review '%s'".formatted(graph.entry().name(), id));
+    }
+
+    private static HedgerowException invalid(String sentence) {
+        return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.operations.OperationType;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Merges, reviews, stored queries and checks, releases, and imports that end in a review. */
+public final class Reviews implements Feature {
+    private final Checks checks;
+    private final ReviewUseCases reviews;
+    private final Promotions promotions;
+    private final ReviewPart part;
+    private final List<Route> routes;
+
+    /**
+     * @param uploads for the files of imports; empty when the node starts
+     */
+    public Reviews(Core core, Events events, Path uploads) {
+        Authorizer authorizer = core.authorizer();
+        checks = new Checks(core.queries(), authorizer);
+        reviews = new ReviewUseCases(core, authorizer, core.once(), checks, events);
+        promotions = new Promotions(core, checks);
+        part = new ReviewPart(core, events);
+        core.branches().include(part);
+        core.actions()
+                .add(
+                        "promote",
+                        promotions,
+                        (principal, graph, branch) -> {
+                            Graph open =
+                                    authorizer.publish(
+                                            principal, "change a release", graph, branch);
+                            return new Promotions.Request(
+                                    open.id().value(), open.branch(branch).name());
+                        });
+        var merges = new MergeUseCases(core, authorizer, reviews, core.branches(), checks);
+        var stored = new GraphQueryUseCases(core, authorizer, reviews);
+        var releases = new ReleaseUseCases(core, authorizer, core.once(), promotions);
+        var target =
+                new ImportLoad.Target(
+                        core.catalog(),
+                        core.branches(),
+                        core.schemas(),
+                        core.rows(),
+                        reviews,
+                        core.operationUseCases());
+        routes =
+                Feature.join(
+                        Stream.of(
+                                new MergeRoutes(core.rows(), merges).routes(),
+                                new ReviewRoutes(reviews, merges, core.rows()).routes(),
+                                new GraphQueryRoutes(
+                                                stored, core.cypher(), core.environment().clock())
+                                        .routes(),
+                                new ReleaseRoutes(releases, core.operationUseCases()).routes(),
+                                new LockRoutes(releases).routes(),
+                                new ImportRoutes(target, uploads, core.environment()).routes()));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return routes;
+    }
+
+    @Override
+    public List<OperationType<?>> operationTypes() {
+        return List.of(promotions);
+    }
+
+    @Override
+    public List<GraphPart> parts() {
+        return List.of(part);
+    }
+
+    public Checks checks() {
+        return checks;
+    }
+
+    public ReviewUseCases reviews() {
+        return reviews;
+    }
+
+    public Promotions promotions() {
+        return promotions;
+    }
+}

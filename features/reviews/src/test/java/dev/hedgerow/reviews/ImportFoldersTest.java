@@ -1,0 +1,73 @@
+package dev.hedgerow.reviews;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.simulationruntime.SimulatedWorld;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImportFoldersTest {
+    @TempDir Path root;
+
+    private static InputStream rows() {
+        return new ByteArrayInputStream("a\n1\n".getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void unusedImportsEndAfterHalfAnHour() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var environment = world.outside();
+            var folders = new ImportFolders(root, environment);
+            folders.open("token", "left", () -> true).receive("a.csv", rows());
+            folders.open("token", "used", () -> true).receive("a.csv", rows());
+            environment.clock().sleep(Duration.ofMinutes(20));
+            folders.find("token", "used").receive("b.csv", rows());
+            environment.clock().sleep(Duration.ofMinutes(15));
+
+            assertThat(root.toFile().list()).hasSize(1);
+            assertThatThrownBy(() -> folders.find("token", "left")).hasMessageContaining("again");
+            folders.end("token", "used");
+            assertThat(root).isEmptyDirectory();
+        });
+    }
+
+    @Test
+    void importEndsWithTheSession() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var isValid = new AtomicBoolean(true);
+            var folders = new ImportFolders(root, world.outside());
+            folders.open("token", "a", isValid::get).receive("a.csv", rows());
+            world.outside().clock().sleep(Duration.ofMinutes(3));
+            assertThat(root).isNotEmptyDirectory();
+
+            isValid.set(false);
+            world.outside().clock().sleep(Duration.ofMinutes(3));
+            assertThat(root).isEmptyDirectory();
+        });
+    }
+
+    @Test
+    void fifthImportOfATokenReplacesItsOldestOne() {
+        var world = new SimulatedWorld(1);
+        world.play(() -> {
+            var folders = new ImportFolders(root, world.outside());
+            folders.open("other", "0", () -> true).receive("a.csv", rows());
+            for (int i = 0; i < 5; i++) {
+                folders.open("token", "" + i, () -> true).receive("a.csv", rows());
+            }
+
+            assertThat(root.toFile().list()).hasSize(5);
+            assertThatThrownBy(() -> folders.find("token", "0")).hasMessageContaining("again");
+            assertThat(folders.find("other", "0")).isNotNull();
+        });
+    }
+}

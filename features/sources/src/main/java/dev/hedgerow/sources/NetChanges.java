@@ -1,0 +1,246 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.KeySpellings;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.connectors.TableRows;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+
+/** The net effect of some transactions on a graph: one row for each changed node and edge. */
+final class NetChanges {
+    /**
+     * @param cells have at least the key
+     * @param exists false after a deletion
+     */
+    private record State(Map<String, @Nullable Object> cells, boolean exists) {}
+
+    private record RowId(TableRows table, List<Object> key) {}
+
+    private final GraphView view;
+    private final Map<RowId, State> states = new LinkedHashMap<>();
+
+    private final Map<String, TableRows> tables;
+    private final KeySpellings spellings;
+
+    /**
+     * @param tables by their names
+     */
+    NetChanges(GraphView view, Map<String, TableRows> tables) {
+        this.view = view;
+        this.tables = tables;
+        this.spellings =
+                new KeySpellings(
+                        tables.values().stream().map(TableRows::table).toList(),
+                        this::keys,
+                        this::has);
+    }
+
+    /** The keys in the graph and in the changes. Those of deleted rows still find their edges. */
+    private Iterator<List<Object>> keys(TableMap table) {
+        Iterable<Node> stored = view.nodes(view.schema().node(table.type()).orElseThrow());
+        return Stream.concat(
+                        StreamSupport.stream(stored.spliterator(), false).map(Node::key),
+                        states.keySet().stream()
+                                .filter(id -> id.table().table().equals(table))
+                                .map(RowId::key))
+                .iterator();
+    }
+
+    private boolean has(TableMap table, List<Object> key) {
+        return states.containsKey(new RowId(Objects.requireNonNull(tables.get(table.table())), key))
+                || valid(() -> view.node(new EntityKey.NodeKey(table.type(), key))).isPresent();
+    }
+
+    /**
+     * A table in which a {@code citext} key has changed only its case. The rows that refer to it
+     * need not change, so the log does not tell which edges move to the new node.
+     */
+    Optional<String> respelled() {
+        var seen = new HashSet<RowId>();
+        return states.keySet().stream()
+                .filter(id ->
+                        id.table().table().ends().isEmpty()
+                                && KeySpellings.ignoresCase(id.table().table()))
+                .filter(id ->
+                        !seen.add(
+                                new RowId(
+                                        id.table(),
+                                        KeySpellings.folded(id.table().table(), id.key()))))
+                .map(id -> id.table().table().table())
+                .findFirst();
+    }
+
+    /**
+     * Adds the next change, with raw values. False if it lacks a value that the graph does not have
+     * either.
+     */
+    boolean add(
+            TableRows table,
+            Optional<Map<String, @Nullable Object>> before,
+            Optional<Map<String, @Nullable Object>> after) {
+        if (after.isPresent() && after.get().containsValue(ChangeLog.Cell.UNCHANGED)) {
+            Optional<Map<String, @Nullable Object>> old = cells(table, before.orElse(after.get()));
+            if (old.isEmpty()) {
+                return false;
+            }
+            after.get()
+                    .replaceAll((column, cell) ->
+                            cell == ChangeLog.Cell.UNCHANGED ? old.get().get(column) : cell);
+        }
+        before.ifPresent(cells -> states.put(id(table, cells), new State(cells, false)));
+        after.ifPresent(cells -> states.put(id(table, cells), new State(cells, true)));
+        return true;
+    }
+
+    private static RowId id(TableRows table, Map<String, @Nullable Object> cells) {
+        return new RowId(table, table.key(table.table().key(), cells));
+    }
+
+    private Optional<Map<String, @Nullable Object>> cells(
+            TableRows table, Map<String, @Nullable Object> key) {
+        State pending = states.get(id(table, key));
+        if (pending != null) {
+            return Optional.of(pending.cells()).filter(_ -> pending.exists());
+        }
+        return node(table, key)
+                .map(Node::properties)
+                .or(() -> edge(table, key).map(Edge::properties))
+                .map(properties -> {
+                    var cells = new HashMap<String, @Nullable Object>();
+                    table.table()
+                            .stored()
+                            .forEach(each ->
+                                    cells.put(
+                                            each.name(),
+                                            properties.get(each.property().orElseThrow())));
+                    return cells;
+                });
+    }
+
+    private Optional<Node> node(TableRows table, Map<String, @Nullable Object> cells) {
+        return table.table().ends().isEmpty()
+                ? valid(() ->
+                        view.node(
+                                new EntityKey.NodeKey(
+                                        table.table().type(), id(table, cells).key())))
+                : Optional.empty();
+    }
+
+    private Optional<Edge> edge(TableRows table, Map<String, @Nullable Object> cells) {
+        List<TableMap.ForeignKey> ends = table.table().ends();
+        return ends.isEmpty()
+                ? Optional.empty()
+                : valid(() ->
+                        view.edge(
+                                new EntityKey.EdgeKey(
+                                        table.table().type(),
+                                        table.target(ends.getFirst(), cells, spellings),
+                                        table.target(ends.getLast(), cells, spellings),
+                                        List.of())));
+    }
+
+    /** No row has an invalid key. The write then rejects it with its place. */
+    private static <T> Optional<T> valid(Supplier<Optional<T>> lookup) {
+        try {
+            return lookup.get();
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.INVALID_REQUEST || e.failure() == Failure.ROWS_INVALID) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Deleted edges, deleted nodes, and then the others. */
+    List<Row> rows() {
+        var edges = new ArrayList<Row>();
+        var nodes = new ArrayList<Row>();
+        var merged = new ArrayList<Row>();
+        states.forEach((id, state) -> {
+            TableRows table = id.table();
+            List<Row> rows = state.exists() ? table.rows(state.cells(), spellings) : List.of();
+            merged.addAll(rows);
+            if (rows.isEmpty()) {
+                node(table, state.cells()).map(NetChanges::deletion).ifPresent(nodes::add);
+                edge(table, state.cells()).map(NetChanges::deletion).ifPresent(edges::add);
+            } else if (!table.table().references().isEmpty()) {
+                node(table, state.cells())
+                        .ifPresent(node -> deleteOldReferences(table, node, state.cells(), edges));
+            }
+        });
+        return Stream.of(edges, nodes, merged).flatMap(List::stream).toList();
+    }
+
+    private void deleteOldReferences(
+            TableRows table, Node node, Map<String, @Nullable Object> cells, List<Row> deletions) {
+        for (TableMap.Reference reference : table.table().references()) {
+            List<Object> target = table.target(reference.key(), cells, spellings);
+            Optional<EntityKey.EdgeKey> stays =
+                    target.size() < reference.columns().size()
+                            ? Optional.empty()
+                            : valid(() ->
+                                            view.edge(
+                                                    new EntityKey.EdgeKey(
+                                                            reference.edge(),
+                                                            node.key(),
+                                                            target,
+                                                            List.of())))
+                                    .map(Edge::entity);
+            // a reference has at most one edge
+            if (stays.isEmpty()) {
+                view.outgoing(node.entity(), view.schema().edge(reference.edge()).orElseThrow())
+                        .forEach(edge -> deletions.add(deletion(edge)));
+            }
+        }
+    }
+
+    static Row deletion(Node node) {
+        return new Row.NodeRow(
+                new SourceLocation(node.entity().toString(), 0),
+                RowOperation.DELETE,
+                node.type().name(),
+                Optional.empty(),
+                Optional.empty(),
+                key(node.type(), node.values()));
+    }
+
+    static Row deletion(Edge edge) {
+        return new Row.EdgeRow(
+                new SourceLocation(edge.entity().toString(), 0),
+                RowOperation.DELETE,
+                edge.type().name(),
+                Optional.empty(),
+                edge.from(),
+                edge.to(),
+                Optional.empty(),
+                key(edge.type(), edge.values()));
+    }
+
+    private static Map<String, @Nullable Object> key(EntityType type, Map<Integer, Object> values) {
+        var key = new HashMap<String, @Nullable Object>();
+        type.key().forEach(each -> key.put(each.name(), values.get(each.number())));
+        return key;
+    }
+}

@@ -1,0 +1,430 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.SourceSchema;
+import dev.hedgerow.connectors.TableRows;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.GraphQueries;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.SavedQuery;
+import dev.hedgerow.core.SavedQuery.Kind;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.query.Queries;
+import dev.hedgerow.reviews.Checks;
+import dev.hedgerow.reviews.ReviewUseCases;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.sources.SourceStore.Checkpoint;
+import dev.hedgerow.sources.SourceStore.Definition;
+import dev.hedgerow.sources.SourceStore.Demand;
+import dev.hedgerow.sources.SourceStore.Green;
+import dev.hedgerow.sources.SourceStore.Settings;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Blue-green: loads a snapshot on a branch, runs the checks there, and merges it into main together
+ * with its checkpoint. A snapshot does not outlast its connection, so a worker that takes over
+ * begins again.
+ */
+final class Rebuild {
+    static final String LOG_LOST = "the database no longer has the log";
+    private static final Duration CHECK_TIMEOUT = Duration.ofMinutes(10);
+    private static final int MERGES_MAX = 3;
+    private static final ChangeLog.Start NO_LOG = new ChangeLog.Start(0, Map.of());
+
+    /**
+     * A snapshot on the branch.
+     *
+     * @param head a later commit of the branch is not the source's
+     */
+    private record Loaded(Definition definition, long position, CommitTimestamp head) {}
+
+    private final RefreshSource operation;
+    private final SourceContext context;
+    private final Graph graph;
+    private final Steps steps;
+    private final String id;
+    private final String branch;
+    private final Instant begun;
+    private final Settings settings;
+    private final Definition definition;
+    private final SourceSchema previous;
+    private final Set<String> skipped;
+    private final long demand;
+
+    Rebuild(RefreshSource operation, Graph graph, Steps steps) {
+        this.operation = operation;
+        this.context = operation.context();
+        this.graph = graph;
+        this.steps = steps;
+        id = graph.id().value();
+        branch =
+                Authorizer.SOURCE_BRANCHES
+                        + "%s-%d"
+                                .formatted(
+                                        steps.id().value().toLowerCase(Locale.ROOT), steps.epoch());
+        begun = context.now();
+        context.read(now -> SourceStore.GREEN.find(now, id))
+                .ifPresent(old -> operation.deleteBranch(graph, old.branch()));
+        steps.commit("begin " + steps.epoch(), this::begin);
+        try (var now = context.core().store().snapshot()) {
+            settings = SourceStore.require(SourceStore.SETTINGS, now, id);
+            definition = SourceStore.require(SourceStore.DEFINITION, now, id);
+            skipped = SourceStore.skipped(now, id);
+            demand = SourceStore.require(SourceStore.DEMAND, now, id).count();
+            context.checkMayCommit(now, graph, settings.allowProtected());
+        }
+        previous = SourceSchema.parse(definition.schema());
+    }
+
+    /** A position as its database writes it. */
+    public static String position(Settings settings, long position) {
+        return SourceContext.isTable(settings.address())
+                ? new CommitTimestamp(position).toString()
+                : "%X/%X".formatted(position >>> 32, position & 0xFFFFFFFFL);
+    }
+
+    private void begin(Transaction tx) {
+        if (SourceStore.PAUSE.find(tx, id).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.PRECONDITION_FAILED,
+                    "The source of %s is paused: resume it".formatted(graph.entry().name()));
+        }
+        // the follower must not pass the snapshot
+        if (!SourceStore.isStale(tx, id)) {
+            SourceStore.raiseDemand(tx, id, "a refresh was started", begun, Duration.ZERO);
+        }
+        SourceStore.GREEN.put(tx, id, new Green(branch));
+    }
+
+    void run() {
+        try {
+            publish(SourceContext.isFiles(settings.address()) ? loadFiles() : loadTables());
+        } catch (RuntimeException e) {
+            if (!(e instanceof HedgerowException known
+                    && known.failure() == Failure.CHECK_FAILED)) {
+                operation.deleteBranch(graph, branch);
+            }
+            throw e;
+        }
+        operation.deleteBranch(graph, branch);
+    }
+
+    private Loaded loadFiles() {
+        try (FileSnapshot files =
+                context.files(
+                        SourceContext.principal(graph),
+                        settings.address(),
+                        previous,
+                        bytes -> steps.progress().at(bytes, "bytes"))) {
+            SourceSchema declared = files.schema();
+            requireConsent(
+                    declared.dropped(previous).stream()
+                            .map(each -> each + " is in no file, and would be dropped")
+                            .toList());
+            return new Loaded(
+                    new Definition(
+                            List.of(),
+                            Schemas.print(declared.declared()),
+                            Map.of(),
+                            files.notes(),
+                            false),
+                    0,
+                    load(declared, files.rows()));
+        }
+    }
+
+    private Loaded loadTables() {
+        if (settings.slot().isEmpty()) {
+            try (Database database =
+                    context.unsealed(settings.address(), settings.password()).open()) {
+                return load(database, plan(database), NO_LOG);
+            }
+        }
+        String slot = settings.slot().get();
+        Connector.Followable connector = context.feed(slot);
+        SourcePlan plan;
+        try (Database catalog = connector.open()) {
+            plan = plan(catalog);
+        }
+        plan.with(List.of(), connector.obstacles(plan.tables(), settings.tenant())).orThrow();
+        Connector.Followable.Snapshot snapshot =
+                connector.snapshot(
+                        slot,
+                        plan.tables(),
+                        () ->
+                                context.write(tx -> {
+                                    // nothing would drop the slot of a removed source
+                                    fence(tx);
+                                    SourceStore.members(tx, slot)
+                                            .forEach(member ->
+                                                    SourceStore.loseLog(
+                                                            tx, member, LOG_LOST, context.now()));
+                                }));
+        try (Database database = snapshot.database()) {
+            return load(database, plan(database), snapshot.start());
+        }
+    }
+
+    private SourcePlan plan(Database database) {
+        SourcePlan plan = SourcePlan.evolve(database, definition.tables());
+        // without its column, a table would give the graph the rows of all tenants
+        settings.tenant()
+                .ifPresent(tenant -> {
+                    List<String> shared = SourcePlan.without(definition.tables(), tenant.column());
+                    plan.with(
+                                    List.of(),
+                                    SourcePlan.without(plan.tables(), tenant.column()).stream()
+                                            .filter(table -> !shared.contains(table))
+                                            .map(table ->
+                                                    new Violation(
+                                                            table,
+                                                            "the tenant's column is gone",
+                                                            "add the source again with --replace"))
+                                            .toList())
+                            .orThrow();
+                });
+        requireConsent(plan.drift());
+        return plan.orThrow();
+    }
+
+    private void requireConsent(List<String> drift) {
+        if (!drift.isEmpty() && !definition.mayMigrate()) {
+            throw HedgerowException.of(
+                    Failure.SCHEMA_INVALID,
+                    "The source needs a migration: %s. 'hedgerow source migrate %s' makes it; earlier commits keep the values."
+                            .formatted(
+                                    drift.stream().limit(20).collect(Collectors.joining("; ")),
+                                    graph.entry().name()));
+        }
+    }
+
+    private Loaded load(Database database, SourcePlan plan, ChangeLog.Start start) {
+        String schema = plan.schema();
+        return new Loaded(
+                new Definition(plan.tables(), schema, start.layouts(), definition.notes(), false),
+                start.position(),
+                load(
+                        SourceSchema.parse(schema),
+                        TableRows.all(database, plan.tables(), settings.tenant(), skipped)));
+    }
+
+    private CommitTimestamp load(SourceSchema declared, Iterator<Row> rows) {
+        // before the fork, so that the merge cannot keep a row of another writer
+        context.write(tx -> {
+            fence(tx);
+            int version = graph.findBranch(tx, Branch.MAIN).orElseThrow().schemaVersion();
+            requireConsent(
+                    declared.takenOver(previous, graph.schema(version)).stream()
+                            .map(each -> each + " exists in the graph, and would be overwritten")
+                            .toList());
+            Graphs.reserve(tx, graph.id(), declared.namesWith(previous));
+        });
+        var _ = graph.createBranch(CreateBranch.of(branch, SourceContext.ACTOR));
+        Schema next = declared.applyTo(graph.schema(branch), previous);
+        SchemaMigrationResult change =
+                context.core()
+                        .store()
+                        .transact(tx ->
+                                graph.changeSchema(
+                                        tx, branch, next, Optional.empty(), SourceContext.ACTOR));
+        graph.completeSchema(
+                branch,
+                change.version(),
+                SourceContext.ACTOR,
+                (done, total) -> steps.progress().at(done, total, "rows converted"));
+        try (GraphView view = graph.view(new ViewAddress.Head(branch))) {
+            var snapshot = new SnapshotRows(rows, declared.names().keySet(), view);
+            return graph.load(
+                            new LoadRequest(
+                                    branch,
+                                    List.of(snapshot),
+                                    "snapshot",
+                                    SourceContext.ACTOR,
+                                    Optional.empty(),
+                                    (done, _) -> steps.progress().at(done, "rows"),
+                                    LoadRequest.Mode.SYNC))
+                    .orThrow()
+                    .commit();
+        }
+    }
+
+    private void publish(Loaded loaded) {
+        String message =
+                "snapshot of the source"
+                        + (loaded.position() == 0
+                                ? ""
+                                : " at " + position(settings, loaded.position()));
+        CommitTimestamp head = loaded.head();
+        for (int attempt = 1; ; attempt++) {
+            // Steady writers must not starve the source. In the end, their commits count as later
+            // than the snapshot, and a commit runs no checks.
+            boolean isLast = attempt == MERGES_MAX;
+            CommitTimestamp main = graph.head(Branch.MAIN);
+            var checks =
+                    GraphQueries.all(graph, ViewAddress.MAIN, main).stream()
+                            .filter(each -> each.kind() == Kind.CHECK)
+                            .toList();
+            if (!checks.isEmpty()) {
+                // the branch becomes the result of the merge, which can be too large for a preview
+                head =
+                        merge(
+                                        MergeRequest.of(Branch.MAIN, branch, SourceContext.ACTOR)
+                                                .otherwise(new MergeRequest.Resolution.Ours())
+                                                .ifHead(head))
+                                .orElseThrow();
+                check(checks, head);
+            }
+            requireOnlyOwnCommits();
+            var request =
+                    MergeRequest.of(branch, Branch.MAIN, SourceContext.ACTOR)
+                            .message(message)
+                            .otherwise(new MergeRequest.Resolution.Theirs())
+                            .ifHeads(
+                                    new MergeRequest.Heads(
+                                            Optional.of(head),
+                                            Optional.of(main)
+                                                    .filter(_ -> !checks.isEmpty() && !isLast)));
+            Optional<CommitTimestamp> commit =
+                    Graphs.asSource(tx -> record(tx, loaded, tx.stamp()), () -> merge(request));
+            if (commit.isPresent()) {
+                context.write(tx -> {
+                    // a snapshot without a difference makes no commit
+                    SourceStore.CHECKPOINT
+                            .find(tx, id)
+                            .filter(each -> each.demand() < demand)
+                            .ifPresent(each -> record(tx, loaded, each.changed()));
+                });
+                graph.fillIndexes(Branch.MAIN, _ -> steps.progress().check());
+                steps.output(Map.of("commit", commit.get().toString()));
+                return;
+            }
+        }
+    }
+
+    /**
+     * The merge has the rights of the source, which must not carry anything else into a protected
+     * main.
+     */
+    private void requireOnlyOwnCommits() {
+        List<Commit> commits = graph.log(branch, Optional.empty(), MERGES_MAX + 3);
+        if (commits.stream()
+                .anyMatch(each ->
+                        each.branch().equals(branch)
+                                && !each.actor().equals(SourceContext.ACTOR))) {
+            throw foreignCommit();
+        }
+    }
+
+    private HedgerowException foreignCommit() {
+        return HedgerowException.of(
+                Failure.TRANSACTION_CONFLICT,
+                "Another writer has changed the branch %s; nothing was merged".formatted(branch));
+    }
+
+    /** The new head of the target; empty if main has moved. */
+    private Optional<CommitTimestamp> merge(MergeRequest request) {
+        return switch (graph.merge(request, rows -> steps.progress().at(rows, "rows merged"))) {
+            case MergeOutcome.Merged merged -> Optional.of(merged.commit());
+            case MergeOutcome.UpToDate same -> Optional.of(same.head());
+            case MergeOutcome.HeadMoved moved when moved.branch().equals(Branch.MAIN) ->
+                    Optional.empty();
+            case MergeOutcome.HeadMoved _ -> throw foreignCommit();
+            case MergeOutcome.Rejected _, MergeOutcome.Conflicts _ ->
+                    throw HedgerowException.of(
+                            Failure.MERGE_CONFLICT,
+                            "The snapshot conflicts with commits that main got meanwhile; another one follows");
+        };
+    }
+
+    private void check(List<SavedQuery> checks, CommitTimestamp head) {
+        Principal principal = SourceContext.principal(graph);
+        Queries queries = context.core().queries();
+        ViewAddress at;
+        try (GraphView view = graph.view(new ViewAddress.Head(branch), head)) {
+            at = view.address();
+        }
+        var _ = queries.awaitVectors(graph, at, CHECK_TIMEOUT, false);
+        Checks.Result result =
+                operation
+                        .checks()
+                        .run(
+                                principal,
+                                graph,
+                                queries.versions(graph, at, at, CHECK_TIMEOUT),
+                                checks);
+        // without a difference, readers have that state already
+        if (!result.failed().isEmpty() && graph.missingCommits(Branch.MAIN, branch) > 0) {
+            String sentence = "The snapshot of the source " + result.verdict();
+            String advice =
+                    "Correct the source or the check. The next attempt replaces this review.";
+            String review =
+                    operation
+                            .reviews()
+                            .open(
+                                    principal,
+                                    id,
+                                    new ReviewUseCases.OpenRequest(
+                                            branch,
+                                            Branch.MAIN,
+                                            Optional.of("A snapshot of the source fails a check"),
+                                            advice),
+                                    Optional.empty())
+                            .review()
+                            .id();
+            throw HedgerowException.of(
+                    Failure.CHECK_FAILED,
+                    "%s, and readers keep what they have; see the review %s. %s"
+                            .formatted(sentence, review, advice));
+        }
+    }
+
+    private void record(Transaction tx, Loaded loaded, CommitTimestamp changed) {
+        fence(tx);
+        context.checkMayCommit(tx, graph, settings.allowProtected());
+        SourceStore.CHECKPOINT.put(tx, id, new Checkpoint(demand, loaded.position(), changed));
+        Demand now = SourceStore.require(SourceStore.DEMAND, tx, id);
+        SourceStore.DEMAND.put(tx, id, new Demand(now.count(), begun, now.due(), now.reason()));
+        SourceStore.DEFINITION.put(tx, id, loaded.definition());
+        SourceStore.REBUILDS.delete(tx, id);
+        Graphs.reserve(tx, graph.id(), SourceSchema.parse(loaded.definition().schema()).names());
+    }
+
+    private void fence(Transaction tx) {
+        if (!SourceStore.GREEN.find(tx, id).equals(Optional.of(new Green(branch)))
+                || SourceStore.PAUSE.find(tx, id).isPresent()
+                || !SourceStore.require(SourceStore.SETTINGS, tx, id).equals(settings)
+                || !SourceStore.require(SourceStore.DEFINITION, tx, id).equals(definition)) {
+            throw SourceContext.superseded();
+        }
+    }
+}

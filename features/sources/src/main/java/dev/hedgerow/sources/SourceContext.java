@@ -1,0 +1,217 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Connectors;
+import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.SourceSchema;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.EventType;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.egress.AllowedLocations;
+import dev.hedgerow.egress.Egress;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.sources.SourceUseCases.Fault;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/** What the rebuilds and followers of a node share. Thread-safe. */
+final class SourceContext {
+    static final String ACTOR = "source";
+    private static final System.Logger LOG = System.getLogger(SourceContext.class.getName());
+    private static final int ROWS_MAX = 100;
+
+    /** Another attempt would fail in the same way. */
+    private static final Set<Failure> NEED_A_USER =
+            Set.of(Failure.ROWS_INVALID, Failure.SCHEMA_INVALID, Failure.FORBIDDEN);
+
+    private final Core core;
+    private final Authorizer authorizer;
+    private final Events events;
+    private final Connectors connectors;
+    private final LongAdder commits = new LongAdder();
+    private final Semaphore workers = new Semaphore(1);
+
+    SourceContext(Core core, Authorizer authorizer, Events events) {
+        this.events = events;
+        this.core = core;
+        this.authorizer = authorizer;
+        Egress.Databases allowed = core.egress().databases();
+        this.connectors =
+                new Connectors(
+                        allowed.hosts()::resolve,
+                        allowed.drivers(),
+                        allowed.parameters(),
+                        core.environment());
+    }
+
+    Core core() {
+        return core;
+    }
+
+    /** Counts the commits of this node's followers. */
+    public LongAdder commits() {
+        return commits;
+    }
+
+    /** The workers of this node that rebuilds can take. They wait for databases. */
+    public Semaphore workers() {
+        return workers;
+    }
+
+    Events events() {
+        return events;
+    }
+
+    Clock clock() {
+        return core.environment().clock();
+    }
+
+    Instant now() {
+        return clock().instant();
+    }
+
+    public <T> T read(Function<Reader, T> reads) {
+        try (var now = core.store().snapshot()) {
+            return reads.apply(now);
+        }
+    }
+
+    void write(Consumer<Transaction> writes) {
+        core.store()
+                .transact(tx -> {
+                    writes.accept(tx);
+                    return true;
+                });
+    }
+
+    public static boolean isFiles(String address) {
+        return address.startsWith("/") || AllowedLocations.isS3(address);
+    }
+
+    public static boolean isTable(String address) {
+        return address.startsWith(TableConnector.SCHEME);
+    }
+
+    public Connector connector(String address, String password) {
+        if (isTable(address)) {
+            return new TableConnector(
+                    core.store(), address.substring(TableConnector.SCHEME.length()));
+        }
+        if (Connectors.isPostgres(address) || address.startsWith("jdbc:")) {
+            return connectors.of(address, password);
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "A source is postgresql://…, jdbc:…, dynamodb://TABLE, s3://BUCKET/PREFIX, or the absolute path of a directory of the node");
+    }
+
+    Connector unsealed(String address, String password) {
+        return connector(address, password.isEmpty() ? "" : core.egress().secrets().open(password));
+    }
+
+    /** The sources of a feed share the newest password that one of them was given. */
+    Connector.Followable feed(String slot) {
+        SourceStore.Feed feed = read(now -> SourceStore.require(SourceStore.FEED, now, slot));
+        return (Connector.Followable) unsealed(feed.address(), feed.password());
+    }
+
+    public FileSnapshot files(
+            Principal principal, String address, SourceSchema previous, LongConsumer progress) {
+        var location = core.egress().sourceLocations().open(address);
+        return core.queries()
+                .withMemory(
+                        principal.account(),
+                        account ->
+                                account.bind(() ->
+                                        new FileSnapshot(
+                                                location,
+                                                previous,
+                                                core.graphs().temporaryFolder(),
+                                                progress)));
+    }
+
+    static Principal principal(Graph graph) {
+        String account = "sources of " + graph.entry().tenant();
+        return new Principal(
+                account,
+                account,
+                ACTOR,
+                graph.entry().tenant(),
+                AccessLevel.ADMINISTER,
+                Principal.Scope.TENANT);
+    }
+
+    /**
+     * @throws HedgerowException FORBIDDEN for a protected main; LIMIT_EXCEEDED above the tenant's
+     *     quota
+     */
+    void checkMayCommit(Reader reader, Graph graph, boolean allowProtected) {
+        if (!allowProtected
+                && graph.findBranch(reader, Branch.MAIN)
+                        .filter(main -> main.rules().isProtected())
+                        .isPresent()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The branch main of %s is protected: add its source with --allow-protected"
+                            .formatted(graph.entry().name()));
+        }
+        authorizer.checkStorage(principal(graph));
+    }
+
+    static HedgerowException classified(RuntimeException e) {
+        if (e instanceof HedgerowException known) {
+            return known;
+        }
+        LOG.log(System.Logger.Level.ERROR, "A source has failed unexpectedly", e);
+        return HedgerowException.causedBy(e, Failure.INTERNAL, Failure.INTERNAL.sentence());
+    }
+
+    static boolean needsUser(HedgerowException e) {
+        return NEED_A_USER.contains(e.failure());
+    }
+
+    /** Records the last failure of a source, and pauses it if only a user can help. */
+    void fail(Transaction tx, String graph, HedgerowException e) {
+        if (SourceStore.SETTINGS.find(tx, graph).isEmpty()) {
+            return;
+        }
+        List<Violation> rows =
+                e.failure() == Failure.ROWS_INVALID
+                        ? e.violations().stream().limit(ROWS_MAX).toList()
+                        : List.of();
+        SourceStore.FAULT.put(
+                tx, graph, new Fault(now(), e.failure(), String.valueOf(e.getMessage()), rows));
+        if (needsUser(e)) {
+            SourceStore.PAUSE.put(tx, graph, new SourceStore.Pause(now(), true));
+        }
+        events.emit(
+                tx,
+                new GraphId(graph),
+                EventType.SOURCE_FAILED,
+                Map.of("code", e.failure().code()));
+    }
+
+    static HedgerowException superseded() {
+        return HedgerowException.of(
+                Failure.PRECONDITION_FAILED,
+                "The source was paused, replaced or removed meanwhile, or another worker has taken over");
+    }
+}

@@ -1,0 +1,90 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.core.Staleness;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.sources.SourceUseCases.Period;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** Since when, and why, a graph is behind its source. */
+record SourceLag(Store store) implements Staleness.Upstream {
+    @Override
+    public KeyRange catalog() {
+        return SourceStore.SETTINGS.range();
+    }
+
+    @Override
+    public boolean feeds(Reader reader, GraphId graph) {
+        return SourceStore.SETTINGS.find(reader, graph.value()).isPresent();
+    }
+
+    @Override
+    public Optional<String> lag(Reader reader, GraphId graph) {
+        return of(
+                        reader,
+                        graph.value(),
+                        SourceStore.require(SourceStore.SETTINGS, reader, graph.value()),
+                        store.time())
+                .map(each ->
+                        "behind the source since %s: %s"
+                                .formatted(
+                                        each.from().truncatedTo(ChronoUnit.SECONDS),
+                                        each.reason()));
+    }
+
+    /** Why main lacks changes of its source, or can lack them. */
+    public static Optional<Period> of(
+            Reader reader, String graph, SourceStore.Settings settings, Instant now) {
+        Optional<SourceStore.Pause> pause = SourceStore.PAUSE.find(reader, graph);
+        if (pause.isPresent()) {
+            return since(
+                    pause.get().since(),
+                    pause.get().isFailure() ? "a failure has paused it" : "it is paused");
+        }
+        SourceStore.Demand demand = SourceStore.require(SourceStore.DEMAND, reader, graph);
+        if (SourceStore.isStale(reader, graph)) {
+            boolean hasFailed =
+                    SourceStore.FAULT
+                            .find(reader, graph)
+                            .filter(each -> each.time().isAfter(demand.since()))
+                            .isPresent();
+            return since(
+                    demand.since(),
+                    demand.reason()
+                            + (hasFailed
+                                    ? ", and a snapshot has failed"
+                                    : ", and a snapshot is pending"));
+        }
+        if (settings.slot().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<SourceStore.Heartbeat> beat =
+                SourceStore.HEARTBEAT.find(reader, settings.slot().get());
+        Instant heard = beat.map(SourceStore.Heartbeat::time).orElse(demand.since());
+        Optional<Period> reported =
+                beat.flatMap(each ->
+                        each.delayed().containsKey(graph)
+                                ? since(
+                                        each.time(),
+                                        "main takes no commits (%s)"
+                                                .formatted(each.delayed().get(graph)))
+                                : each.behindSince()
+                                        .flatMap(time ->
+                                                since(
+                                                        time,
+                                                        each.problem().isPresent()
+                                                                ? "its log cannot be read"
+                                                                : "its log is not applied yet")));
+        return reported.or(() ->
+                since(heard, "no node reports on its log")
+                        .filter(_ -> heard.plus(Follower.HEARTBEAT.multipliedBy(2)).isBefore(now)));
+    }
+
+    private static Optional<Period> since(Instant time, String reason) {
+        return Optional.of(new Period(time, Optional.empty(), reason, false));
+    }
+}

@@ -1,0 +1,193 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.JsonRecords;
+import dev.hedgerow.database.ErasureReport.Copy;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.operations.State;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.sources.SourceStore.Settings;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The source of a graph. Its state in a move is {@code (settings, row…)}. A replication slot
+ * belongs to one cell, so a followed source joins a feed of the destination and takes a new
+ * snapshot.
+ */
+record SourcePart(Core core) implements GraphPart, GraphPart.State {
+    @Override
+    public String name() {
+        return "source";
+    }
+
+    @Override
+    public List<KeyRange> keys(GraphId graph) {
+        return List.of();
+    }
+
+    /** Its replication slot would keep the log of the database for a week. */
+    @Override
+    public void deleted(Transaction tx, GraphId graph) {
+        var _ = SourceStore.remove(tx, graph);
+    }
+
+    @Override
+    public void remove(Transaction tx, CatalogEntry graph) {
+        SourceStore.deleteRows(tx, graph.id().value());
+    }
+
+    @Override
+    public long redact(GraphId graph, Erasure.Mentions mentions, CommitTimestamp upTo) {
+        SourceStore.redact(core.store(), graph, mentions.texts(), upTo);
+        return 0;
+    }
+
+    @Override
+    public List<KeyRange> erase(GraphId graph, boolean isWhole, CommitTimestamp upTo) {
+        return SourceStore.erase(core.store(), graph, isWhole, upTo);
+    }
+
+    @Override
+    public List<Copy> eraseCopies(GraphId graph, Steps steps) {
+        return core
+                .store()
+                .transact(tx -> SourceStore.SETTINGS.find(tx, graph.value()))
+                .map(each ->
+                        new Copy(
+                                "source",
+                                "what %s still has returns with the next snapshot"
+                                        .formatted(each.address())))
+                .stream()
+                .toList();
+    }
+
+    @Override
+    public Optional<String> needsAwake(Reader reader, CatalogEntry graph) {
+        return SourceStore.SETTINGS.find(reader, graph.id().value()).map(_ -> "it has a source");
+    }
+
+    @Override
+    public Optional<State> state() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public Tuple export(Reader reader, CatalogEntry entry) {
+        String graph = entry.id().value();
+        Settings settings = SourceStore.SETTINGS.find(reader, graph).orElse(null);
+        if (settings == null) {
+            return Tuple.of();
+        }
+        if (SourceContext.isTable(settings.address())) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The graph %s follows %s, and tables stay in their cell: remove the source first"
+                            .formatted(graph, settings.address()));
+        }
+        String password =
+                settings.slot()
+                        .map(slot -> SourceStore.require(SourceStore.FEED, reader, slot).password())
+                        .orElse(settings.password());
+        Tuple rows =
+                Tuple.of(
+                        (Object)
+                                encode(
+                                        settings,
+                                        password.isEmpty()
+                                                ? ""
+                                                : core.egress().secrets().open(password),
+                                        settings.slot()));
+        for (JsonRecords<?> column : others()) {
+            rows =
+                    rows.with(
+                            (Object)
+                                    reader.get(column.key(graph))
+                                            .map(Reader.Entry::value)
+                                            .orElse(new byte[0]));
+        }
+        return rows;
+    }
+
+    private static List<JsonRecords<?>> others() {
+        return SourceStore.OF_SOURCE.stream()
+                .filter(each -> !each.equals(SourceStore.SETTINGS))
+                .toList();
+    }
+
+    private static byte[] encode(Settings old, String password, Optional<String> slot) {
+        return SourceStore.SETTINGS.encode(
+                new Settings(
+                        old.address(),
+                        password,
+                        slot,
+                        old.tenant(),
+                        old.quiet(),
+                        old.limit(),
+                        old.allowProtected()));
+    }
+
+    @Override
+    public Tuple accept(Reader reader, CatalogEntry graph, Tuple rows) {
+        if (rows.size() == 0) {
+            return rows;
+        }
+        Settings settings = SourceStore.SETTINGS.decode(rows.bytes(0));
+        if (settings.slot().isPresent()) {
+            SourceStore.requireRoom(reader, graph.tenant(), settings.address());
+        }
+        return Tuple.of(
+                        (Object)
+                                encode(
+                                        settings,
+                                        settings.password().isEmpty()
+                                                ? ""
+                                                : core.egress().secrets().seal(settings.password()),
+                                        settings.slot()))
+                .with(rows.from(1));
+    }
+
+    @Override
+    public void install(Transaction tx, CatalogEntry entry, Tuple rows) {
+        String graph = entry.id().value();
+        Environment environment = core.environment();
+        if (rows.size() == 0) {
+            return;
+        }
+        for (int i = 1; i < rows.size(); i++) {
+            if (rows.bytes(i).length > 0) {
+                tx.put(others().get(i - 1).key(graph), rows.bytes(i));
+            }
+        }
+        Settings settings = SourceStore.SETTINGS.decode(rows.bytes(0));
+        Optional<String> slot =
+                settings.slot()
+                        .map(_ ->
+                                SourceStore.feed(
+                                        tx,
+                                        entry.tenant(),
+                                        settings.address(),
+                                        settings.password(),
+                                        environment));
+        tx.put(SourceStore.SETTINGS.key(graph), encode(settings, settings.password(), slot));
+        if (slot.isPresent()) {
+            tx.put(SourceStore.member(slot.get(), graph), Tuple.of());
+            SourceStore.loseLog(
+                    tx,
+                    graph,
+                    "the graph has moved to another cell",
+                    environment.clock().instant());
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.connectors.Connector;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.FileSnapshot;
+import dev.hedgerow.connectors.SourcePlan;
+import dev.hedgerow.connectors.SourceSchema;
+import dev.hedgerow.connectors.TableMap;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.sources.SourceUseCases.Mode;
+import dev.hedgerow.sources.SourceUseCases.Proposal;
+import dev.hedgerow.sources.SourceUseCases.Upstream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+
+/** Validates what a source is to read, and finds its mapping and schema. */
+final class SourcePlanner {
+    private static final int TEXT_MAX = 1_000;
+    private static final int PLANS_MAX = 16;
+
+    private final Semaphore plans = new Semaphore(PLANS_MAX);
+    private final SourceContext context;
+
+    SourcePlanner(SourceContext context) {
+        this.context = context;
+    }
+
+    public Proposal plan(Principal principal, Upstream upstream) {
+        require(
+                Stream.of(upstream.address(), upstream.password(), upstream.tenant().toString())
+                                .allMatch(each -> each.length() <= TEXT_MAX)
+                        && upstream.tables().size() <= SourcePlan.TABLES_MAX,
+                "Address, password and tenant have at most %,d characters, and there are at most %d tables"
+                        .formatted(TEXT_MAX, SourcePlan.TABLES_MAX));
+        require(
+                upstream.tables().isEmpty() || upstream.mapping().isEmpty(),
+                "Give either tables or a mapping");
+        if (!plans.tryAcquire()) {
+            throw HedgerowException.of(
+                    Failure.OVERLOADED,
+                    "The catalogs of %d sources are being read; try again later"
+                            .formatted(PLANS_MAX));
+        }
+        try {
+            return SourceContext.isFiles(upstream.address())
+                    ? planFiles(principal, upstream)
+                    : planTables(upstream);
+        } finally {
+            plans.release();
+        }
+    }
+
+    private Proposal planFiles(Principal principal, Upstream upstream) {
+        require(
+                upstream.password().isEmpty()
+                        && upstream.tables().isEmpty()
+                        && upstream.mapping().isEmpty()
+                        && upstream.tenant().isEmpty()
+                        && upstream.mode().orElse(Mode.REFRESH) == Mode.REFRESH,
+                "Files are refreshed, and have no password, tables, mapping or tenant");
+        try (FileSnapshot files =
+                context.files(principal, upstream.address(), SourceSchema.NONE, _ -> {})) {
+            return new Proposal(
+                    Mode.REFRESH,
+                    new SourcePlan(List.of(), files.notes(), List.of(), List.of()),
+                    Optional.of(Schemas.print(files.schema().declared())));
+        }
+    }
+
+    private Proposal planTables(Upstream upstream) {
+        require(
+                upstream.password().isEmpty() || !SourceContext.isTable(upstream.address()),
+                "A table of this node has no password");
+        Connector connector = context.connector(upstream.address(), upstream.password());
+        Mode mode =
+                upstream.mode()
+                        .orElse(
+                                connector instanceof Connector.Followable
+                                        ? Mode.FOLLOW
+                                        : Mode.REFRESH);
+        require(
+                mode == Mode.REFRESH || connector instanceof Connector.Followable,
+                "Only postgresql:// and dynamodb:// can be followed");
+        require(
+                mode == Mode.FOLLOW || !upstream.address().matches("postgres.*[?&]publication=.*"),
+                "Only a followed source has a publication");
+        SourcePlan plan;
+        try (Database database = connector.open()) {
+            plan =
+                    upstream.mapping()
+                            .map(tables -> SourcePlan.complete(database, tables))
+                            .orElseGet(() -> SourcePlan.propose(database, upstream.tables()));
+        }
+        if (upstream.tenant().isPresent() && plan.problems().isEmpty()) {
+            plan = withSharedTables(plan, upstream.tenant().get().column());
+        }
+        if (mode == Mode.FOLLOW) {
+            for (TableMap table : plan.tables()) {
+                upstream.tenant()
+                        .ifPresent(tenant ->
+                                table.column(tenant.column())
+                                        .ifPresent(column ->
+                                                requireCanonical(column, tenant.value())));
+            }
+            plan =
+                    plan.with(
+                            List.of(),
+                            ((Connector.Followable) connector)
+                                    .obstacles(
+                                            plan.tables().stream()
+                                                    .filter(each -> !each.key().isEmpty())
+                                                    .toList(),
+                                            upstream.tenant()));
+        }
+        return new Proposal(
+                mode,
+                plan,
+                plan.problems().isEmpty() ? Optional.of(plan.schema()) : Optional.empty());
+    }
+
+    private static SourcePlan withSharedTables(SourcePlan plan, String column) {
+        List<String> shared = SourcePlan.without(plan.tables(), column);
+        require(shared.size() < plan.tables().size(), "No table has the tenant's column " + column);
+        return plan.with(
+                shared.stream()
+                        .map(table ->
+                                "%s has no column %s, so the graph gets all its rows"
+                                        .formatted(table, column))
+                        .toList(),
+                List.of());
+    }
+
+    public static void require(boolean holds, String sentence) {
+        if (!holds) {
+            throw HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+        }
+    }
+
+    /** The log is routed by the text of a value, so no other text may mean the same tenant. */
+    private static void requireCanonical(TableMap.Column column, String value) {
+        String type = column.declared().or(column::type).orElse("");
+        String form =
+                switch (type) {
+                    case "int2", "int4", "int8", "smallserial", "serial", "bigserial", "I64" ->
+                            "0|-?[1-9][0-9]*";
+                    case "uuid" -> "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
+                    case "text", "varchar", "String" -> "(?s).*";
+                    default ->
+                            throw HedgerowException.of(
+                                    Failure.INVALID_REQUEST,
+                                    "The tenant of a followed source is an integer, uuid, text or varchar, and %s is %s: use the mode 'refresh'"
+                                            .formatted(column.name(), type));
+                };
+        require(
+                value.matches(form),
+                "Write the tenant's %s as the database prints it: a uuid in lower case, an integer without leading zeros"
+                        .formatted(column.name()));
+    }
+}

@@ -1,0 +1,80 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.reviews.Reviews;
+import java.util.List;
+import java.util.Optional;
+
+/** Graphs that follow other databases, tables and files. */
+public final class Sources implements Feature {
+    private final Core core;
+    private final SourceContext context;
+    private final RefreshSource refresh;
+    private final List<Route> routes;
+    private volatile Optional<Sensor> sensor = Optional.empty();
+
+    /**
+     * @param workers of the node's operations; rebuilds leave one to others
+     */
+    public Sources(Core core, Reviews reviews, Events events, int workers) {
+        this.core = core;
+        context = new SourceContext(core, core.authorizer(), events);
+        context.workers().release(Math.max(0, workers - 2));
+        refresh =
+                new RefreshSource(
+                        context,
+                        core.branches(),
+                        reviews.reviews(),
+                        reviews.checks(),
+                        reviews.promotions());
+        core.staleness().add(new SourceLag(core.store()));
+        routes =
+                new SourceRoutes(
+                                new SourceUseCases(
+                                        core,
+                                        core.authorizer(),
+                                        core.once(),
+                                        refresh,
+                                        core.actions()))
+                        .routes();
+    }
+
+    @Override
+    public List<Route> routes() {
+        return routes;
+    }
+
+    @Override
+    public List<OperationType<?>> operationTypes() {
+        return List.of(refresh);
+    }
+
+    @Override
+    public List<GraphPart> parts() {
+        return List.of(new SourcePart(core));
+    }
+
+    @Override
+    public void start() {
+        sensor = Optional.of(new Sensor(refresh));
+    }
+
+    @Override
+    public void close() {
+        sensor.ifPresent(Sensor::close);
+    }
+
+    public Totals totals() {
+        return sensor.map(Sensor::totals).orElse(Totals.NONE);
+    }
+
+    /** The commits of this node's followers. */
+    public long commits() {
+        return context.commits().sum();
+    }
+}

@@ -1,0 +1,227 @@
+package dev.hedgerow.sources;
+
+import dev.hedgerow.connectors.ChangeLog;
+import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.TableRows;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.ValueType;
+import dev.hedgerow.sources.SourceStore.Checkpoint;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One graph of a feed, while the log continues its checkpoint. One thread at a time uses it. */
+final class Subscriber {
+    /** A larger batch is a load, which chooses between a transaction and bulk ingestion. */
+    private static final int MUTATION_ROWS_MAX = 2_000;
+
+    private final SourceContext context;
+    private final String id;
+    private final Graph graph;
+    private final SourceStore.Settings settings;
+    private final Map<String, ChangeLog.Layout> layouts;
+    private final Map<String, TableRows> tables = new LinkedHashMap<>();
+    private final List<ChangeLog.Change> batch = new ArrayList<>();
+    private Optional<String> invalid = Optional.empty();
+    private Checkpoint checkpoint;
+
+    Subscriber(SourceContext context, Reader reader, String id) {
+        this.context = context;
+        this.id = id;
+        this.graph = context.core().graphs().open(new GraphId(id));
+        this.settings = SourceStore.require(SourceStore.SETTINGS, reader, id);
+        this.checkpoint = SourceStore.require(SourceStore.CHECKPOINT, reader, id);
+        SourceStore.Definition definition = SourceStore.require(SourceStore.DEFINITION, reader, id);
+        this.layouts = definition.layouts();
+        Set<String> skipped = SourceStore.skipped(reader, id);
+        definition.tables().forEach(each -> tables.put(each.table(), new TableRows(each, skipped)));
+    }
+
+    String id() {
+        return id;
+    }
+
+    Checkpoint checkpoint() {
+        return checkpoint;
+    }
+
+    Set<String> tables() {
+        return tables.keySet();
+    }
+
+    /** Empty if the graph gets all rows of the table. */
+    Optional<Database.Tenant> tenant(String table) {
+        return settings.tenant()
+                .filter(each -> rows(table).table().column(each.column()).isPresent());
+    }
+
+    private TableRows rows(String table) {
+        return Objects.requireNonNull(tables.get(table));
+    }
+
+    boolean hasWork() {
+        return !batch.isEmpty() || invalid.isPresent();
+    }
+
+    void add(long commit, ChangeLog.Change change) {
+        if (commit < checkpoint.position()) {
+            return;
+        }
+        if (!change.after().stream().allMatch(rows(change.table())::knows)) {
+            invalidate(commit, change.table() + " has a new column");
+        }
+        batch.add(change);
+    }
+
+    /** Compares what the log says about a table with the snapshot. */
+    void compare(long commit, String table, String columns) {
+        ChangeLog.Layout layout = layouts.get(table);
+        if (layout == null || !layout.columns().equals(columns)) {
+            invalidate(commit, table + " was altered");
+        }
+    }
+
+    /** The same with a catalog that is newer than the snapshot. */
+    void compare(Map<String, ChangeLog.Layout> catalog) {
+        tables().stream()
+                .filter(table ->
+                        !catalog.containsKey(table)
+                                || !catalog.get(table).equals(layouts.get(table)))
+                .forEach(table -> invalidate(Long.MAX_VALUE, table + " was altered"));
+    }
+
+    void invalidate(long commit, String reason) {
+        if (commit >= checkpoint.position() && invalid.isEmpty()) {
+            invalid = Optional.of(reason);
+        }
+    }
+
+    /** Commits its batch, or asks for a snapshot. Returns whether it still follows. */
+    boolean commit(long position, BiFunction<ValueType, Object, @Nullable Object> values) {
+        List<Row> rows = invalid.isEmpty() ? net(values) : List.of();
+        batch.clear();
+        if (invalid.isPresent()) {
+            String reason = invalid.get();
+            context.write(tx -> {
+                fence(tx);
+                SourceStore.loseLog(tx, id, reason, context.now());
+            });
+            return false;
+        }
+        var next = new AtomicReference<>(checkpoint);
+        Consumer<Transaction> advance =
+                tx -> {
+                    context.checkMayCommit(tx, graph, settings.allowProtected());
+                    next.set(advance(tx, position, tx.stamp()));
+                };
+        WriteOutcome.Committed written =
+                Graphs.asSource(
+                                advance,
+                                () ->
+                                        write(
+                                                rows,
+                                                "follow to "
+                                                        + Rebuild.position(settings, position)))
+                        .orThrow();
+        if (written.counts().total() > 0) {
+            checkpoint = Objects.requireNonNull(next.get());
+            context.commits().increment();
+        } else {
+            idle(position);
+        }
+        return true;
+    }
+
+    private List<Row> net(BiFunction<ValueType, Object, @Nullable Object> values) {
+        try (GraphView view = graph.view(ViewAddress.MAIN)) {
+            var net = new NetChanges(view, tables);
+            for (ChangeLog.Change change : batch) {
+                TableRows table = rows(change.table());
+                if (!net.add(
+                        table,
+                        change.before().map(cells -> table.values(cells, values)),
+                        change.after().map(cells -> table.values(cells, values)))) {
+                    invalidate(Long.MAX_VALUE, "the log lacks a value of " + change.table());
+                }
+            }
+            net.respelled()
+                    .ifPresent(table ->
+                            invalidate(
+                                    Long.MAX_VALUE,
+                                    "a key of %s has changed its case".formatted(table)));
+            return net.rows();
+        }
+    }
+
+    private WriteOutcome write(List<Row> rows, String message) {
+        try {
+            if (rows.size() <= MUTATION_ROWS_MAX) {
+                return graph.write(
+                        WriteRequest.of(Branch.MAIN, rows, SourceContext.ACTOR).message(message));
+            }
+        } catch (HedgerowException e) {
+            // long values, or deleted nodes with many edges
+            if (e.failure() != Failure.LIMIT_EXCEEDED) {
+                throw e;
+            }
+        }
+        return graph.load(
+                new LoadRequest(
+                        Branch.MAIN,
+                        List.of(RowSource.of("log", rows)),
+                        message,
+                        SourceContext.ACTOR,
+                        Optional.empty(),
+                        (_, _) -> {}));
+    }
+
+    /** Stores that the log has no further change of the graph before a position. */
+    void idle(long position) {
+        if (position > checkpoint.position()) {
+            checkpoint =
+                    context.core()
+                            .store()
+                            .transact(tx -> advance(tx, position, checkpoint.changed()));
+        }
+    }
+
+    private Checkpoint advance(Transaction tx, long position, CommitTimestamp changed) {
+        fence(tx);
+        return SourceStore.CHECKPOINT.put(
+                tx, id, new Checkpoint(checkpoint.demand(), position, changed));
+    }
+
+    boolean isCurrent(Reader reader) {
+        return SourceStore.CHECKPOINT.find(reader, id).equals(Optional.of(checkpoint))
+                && SourceStore.follows(reader, id);
+    }
+
+    private void fence(Transaction tx) {
+        if (!isCurrent(tx)) {
+            throw SourceContext.superseded();
+        }
+    }
+}

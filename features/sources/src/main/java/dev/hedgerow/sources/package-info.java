@@ -1,0 +1,23 @@
+/**
+ * Keeps types of a graph equal to the tables of another database (decision 0089).
+ *
+ * <p>{@code Rebuild} loads a snapshot on a branch, checks it and merges it. For a followed source,
+ * the {@code Follower} of its <em>feed</em>, which all graphs of one database share, then commits
+ * whole transactions of the log. Whatever the log cannot express raises the source's
+ * <em>demand</em>, and the {@code Sensor} starts another rebuild.
+ *
+ * <ol>
+ *   <li>The checkpoint is written in the transaction of the commit on main, by compare-and-set. So
+ *       each transaction of the source is applied exactly once, however many nodes believe that
+ *       they follow.
+ *   <li>The log is released only up to the smallest stored checkpoint of its feed.
+ *   <li>A source is stale while its demand is above the one with which its last snapshot began. No
+ *       flag is ever cleared.
+ * </ol>
+ *
+ * <p>{@code SourceStore} has the stored format.
+ */
+@NullMarked
+package dev.hedgerow.sources;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.hedgerow.server.imports;
-
-import org.jspecify.annotations.NullMarked;
