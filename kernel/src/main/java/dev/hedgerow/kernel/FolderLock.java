@@ -1,5 +1,6 @@
 package dev.hedgerow.kernel;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -28,6 +29,7 @@ public final class FolderLock implements AutoCloseable {
 
     private final Path folder;
     private final FileChannel channel;
+private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private FolderLock(Path folder, FileChannel channel) {
         this.folder = folder;
@@ -89,8 +91,8 @@ public final class FolderLock implements AutoCloseable {
 
     /** Releases the lock. */
     @Override
-    public synchronized void close() {
-        if (!channel.isOpen()) {
+    public void close() {
+if (isClosed.getAndSet(true)) {
             return;
         }
         try {

@@ -1,5 +1,6 @@
 package dev.hedgerow.database;
 
+import java.util.concurrent.locks.ReentrantLock;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cypher.CsvSource;
@@ -33,7 +34,8 @@ final class DataDirectory {
     private static final List<Logger> LOGGERS =
             List.of(Logger.getLogger("dev.hedgerow"), Logger.getLogger("org.apache.lucene"));
 
-    private static boolean isPrepared;
+    private static final ReentrantLock PREPARATION = new ReentrantLock();
+private static boolean isPrepared;
 
     private DataDirectory() {}
 
@@ -80,14 +82,17 @@ final class DataDirectory {
     /**
      * Once for the process: the native library, and no output that the program has not asked for.
      */
-    private static synchronized void prepare(Path data) {
-        if (!isPrepared) {
+    private static void prepare(Path data) {
+PREPARATION.lock();
+try {if (!isPrepared) {
             LOGGERS.stream()
                     .filter(each -> each.getLevel() == null)
                     .forEach(each -> each.setLevel(Level.OFF));
-            Stores.loadLibrary(data.resolve("libraries"));
-            isPrepared = true;
-        }
+            Stores.loadLibrary(data.resolve("libraries"));isPrepared = true;
+}
+} finally {
+PREPARATION.unlock();
+}
     }
 
     private static Engine start(Path data, Store store, DatabaseOptions options) {
