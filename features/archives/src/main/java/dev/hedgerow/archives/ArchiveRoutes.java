@@ -7,12 +7,9 @@ import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.GraphViews;
-import dev.hedgerow.core.rest.OperationViews;
-import dev.hedgerow.kernel.OperationId;
 import java.util.List;
 
 /** Routes that hibernate graphs, back them up to the archive location, and bring them back. */
@@ -40,12 +37,8 @@ final class ArchiveRoutes {
                         .needs(AccessLevel.ADMINISTER, "restore a backup"));
     }
 
-    private Operation started(Principal principal, OperationId operation) {
-        return OperationViews.seen(operations.show(principal, operation));
-    }
-
     private Operation hibernate(Call call, OfGraph request) {
-        return started(
+        return operations.show(
                 call.principal(),
                 archives.hibernate(call.principal(), request.graph(), call.key()));
     }
@@ -55,7 +48,7 @@ final class ArchiveRoutes {
     }
 
     private Operation backUp(Call call, OfGraph request) {
-        return started(
+        return operations.show(
                 call.principal(), archives.backUp(call.principal(), request.graph(), call.key()));
     }
 
@@ -70,6 +63,6 @@ final class ArchiveRoutes {
     }
 
     private Operation backUpCell(Call call) {
-        return started(call.principal(), archives.backUpCell(call.principal(), call.key()));
+        return operations.show(call.principal(), archives.backUpCell(call.principal(), call.key()));
     }
 }

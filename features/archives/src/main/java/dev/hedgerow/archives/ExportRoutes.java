@@ -14,7 +14,6 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.rest.OperationViews;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
@@ -56,7 +55,7 @@ final class ExportRoutes {
                         Manifest.Format.parse(body.format().orElse("parquet")),
                         body.to(),
                         call.key());
-        return OperationViews.seen(operations.show(call.principal(), started));
+        return operations.show(call.principal(), started);
     }
 
     private Reply export(Call call, ExportRequest request) {

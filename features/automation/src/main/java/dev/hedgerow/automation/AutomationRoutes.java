@@ -12,12 +12,9 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.OperationViews;
-import dev.hedgerow.operations.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Routes that queue operations, and that manage schedules and webhooks. */
 final class AutomationRoutes {
@@ -52,10 +49,7 @@ final class AutomationRoutes {
     private Operation.Page start(Call call, Automation.StartOperations body) {
         var tasks = body.tasks().stream().map(AutomationRoutes::task).toList();
         return new Operation.Page(
-                automation.start(call.principal(), tasks, call.key()).stream()
-                        .map(OperationViews::seen)
-                        .toList(),
-                Optional.empty());
+                automation.start(call.principal(), tasks, call.key()), Optional.empty());
     }
 
     private static AutomationUseCases.Task task(Automation.Task task) {
@@ -75,92 +69,35 @@ final class AutomationRoutes {
     }
 
     private Automation.Schedules schedules(Call call, OfGraph request) {
-        return new Automation.Schedules(
-                automation.schedules(call.principal(), request.graph()).stream()
-                        .map(AutomationRoutes::view)
-                        .toList());
+        return new Automation.Schedules(automation.schedules(call.principal(), request.graph()));
     }
 
     private Automation.Schedule putSchedule(Call call, PutScheduleRequest request) {
-        var body = request.body();
-        if (body.zone().isPresent() && body.cron().isEmpty()) {
-            throw Call.invalid("Only a cron expression has a zone");
-        }
-        var wanted =
-                new AutomationUseCases.ScheduleRequest(
-                        body.action(),
-                        Parameters.branch(body.branch()),
-                        body.everyMs().map(Duration::ofMillis),
-                        body.cron()
-                                .map(cron -> new Schedule.Cron(cron, body.zone().orElse("UTC"))));
-        return view(
-                automation.putSchedule(call.principal(), request.graph(), request.name(), wanted));
+        return automation.putSchedule(
+                call.principal(), request.graph(), request.name(), request.body());
     }
 
     private Automation.Schedule deleteSchedule(Call call, OfSchedule request) {
-        return view(automation.deleteSchedule(call.principal(), request.graph(), request.name()));
+        return automation.deleteSchedule(call.principal(), request.graph(), request.name());
     }
 
     private Automation.Schedule pause(Call call, OfSchedule request, boolean paused) {
-        return view(
-                automation.pauseSchedule(
-                        call.principal(), request.graph(), request.name(), paused));
+        return automation.pauseSchedule(call.principal(), request.graph(), request.name(), paused);
     }
 
     private Automation.Webhooks webhooks(Call call) {
-        return new Automation.Webhooks(
-                automation.webhooks(call.principal()).stream()
-                        .map(AutomationRoutes::view)
-                        .toList());
+        return new Automation.Webhooks(automation.webhooks(call.principal()));
     }
 
     private Automation.Webhook putWebhook(Call call, PutWebhookRequest request) {
-        var body = request.body();
-        var subscription =
-                new AutomationUseCases.Subscription(body.events(), body.graph(), body.branch());
-        return view(
-                automation.putWebhook(call.principal(), request.name(), body.url(), subscription));
+        return automation.putWebhook(call.principal(), request.name(), request.body());
     }
 
     private Automation.Webhook deleteWebhook(Call call, OfWebhook request) {
-        return view(automation.deleteWebhook(call.principal(), request.name()));
+        return automation.deleteWebhook(call.principal(), request.name());
     }
 
     private Operation testWebhook(Call call, OfWebhook request) {
-        return OperationViews.seen(
-                automation.testWebhook(call.principal(), request.name(), call.key()));
-    }
-
-    private static Automation.Schedule view(AutomationUseCases.ScheduleDetails details) {
-        Schedule schedule = details.schedule();
-        Schedule.ScheduleState state = schedule.course();
-        return new Automation.Schedule(
-                details.graph(),
-                details.name(),
-                details.action(),
-                JsonMapper.shared()
-                        .readTree(schedule.job().request())
-                        .path("branch")
-                        .stringValueOpt(),
-                schedule.plan().every().map(Duration::toMillis),
-                schedule.plan().cron().map(Schedule.Cron::expression),
-                schedule.plan().cron().map(Schedule.Cron::zone),
-                state.paused(),
-                state.paused() ? Optional.empty() : Optional.of(state.next()),
-                state.failures(),
-                schedule.job().origin().actor(),
-                details.last().map(OperationViews::withoutSteps));
-    }
-
-    private static Automation.Webhook view(AutomationUseCases.WebhookDetails details) {
-        var subscription = details.subscription();
-        return new Automation.Webhook(
-                details.name(),
-                details.origin(),
-                subscription.events(),
-                subscription.graph(),
-                subscription.branch(),
-                details.secret(),
-                details.last().map(OperationViews::withoutSteps));
+        return automation.testWebhook(call.principal(), request.name(), call.key());
     }
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.automation;
 
+import dev.hedgerow.api.Automation;
+import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
@@ -7,6 +9,8 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.EventType;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationViews;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.egress.HttpSockets;
 import dev.hedgerow.egress.Secrets;
@@ -18,7 +22,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Schedule;
 import dev.hedgerow.operations.Schedules;
@@ -38,6 +41,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Queues operations that wait for each other, and manages schedules and webhooks. These outlive the
@@ -100,8 +104,7 @@ final class AutomationUseCases {
     }
 
     /** Queues all tasks or none. Returns their operations, in the same order. */
-    public List<OperationUseCases.OperationDetails> start(
-            Principal principal, List<Task> tasks, Optional<String> key) {
+    public List<Operation> start(Principal principal, List<Task> tasks, Optional<String> key) {
         if (tasks.isEmpty() || tasks.size() > TASKS_MAX) {
             throw invalid("A request has 1 to %d tasks, not %d".formatted(TASKS_MAX, tasks.size()));
         }
@@ -125,7 +128,9 @@ final class AutomationUseCases {
                         "'%.64s' is neither a task of this request nor the id of an operation"
                                 .formatted(other));
             }
-            ids.put(other, operations.show(principal, new OperationId(other)).operation().id());
+            var id = new OperationId(other);
+            var _ = operations.show(principal, id);
+            ids.put(other, id);
         }
         String made =
                 once.execute(
@@ -146,7 +151,7 @@ final class AutomationUseCases {
                                 })
                         .text();
         return Stream.of(made.split(" ", -1))
-                .map(id -> operations.show(principal, new OperationId(id)))
+                .map(each -> operations.show(principal, new OperationId(each)))
                 .toList();
     }
 
@@ -164,37 +169,33 @@ final class AutomationUseCases {
         return names.stream().map(name -> Objects.requireNonNull(ids.get(name))).toList();
     }
 
-    /** A schedule with the names that its user knows. */
-    public record ScheduleDetails(
-            String graph,
-            String name,
-            String action,
-            Schedule schedule,
-            Optional<Operation> last) {}
-
-    /** What a schedule does, and when. */
-    public record ScheduleRequest(
-            String action, String branch, Optional<Duration> every, Optional<Schedule.Cron> cron) {}
-
-    public List<ScheduleDetails> schedules(Principal principal, String graph) {
+    public List<Automation.Schedule> schedules(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "list schedules", graph);
         try (var now = core.store().snapshot()) {
             return schedules.group(now, open.id().value()).stream()
-                    .map(each -> details(open, each))
+                    .map(each -> view(open, each))
                     .toList();
         }
     }
 
     /** Creates or replaces a schedule. It skips a run while the previous one is in flight. */
-    public ScheduleDetails putSchedule(
-            Principal principal, String graph, String name, ScheduleRequest request) {
+    public Automation.Schedule putSchedule(
+            Principal principal, String graph, String name, Automation.PutSchedule request) {
+        if (request.zone().isPresent() && request.cron().isEmpty()) {
+            throw invalid("Only a cron expression has a zone");
+        }
+        String branch = Parameters.branch(request.branch());
+        Optional<Schedule.Cron> cron =
+                request.cron().map(text -> new Schedule.Cron(text, request.zone().orElse("UTC")));
         Graph open = scheduled(principal, graph);
         String stored = storedName(open, name);
-        Actions.Job<?> job =
-                actions.job(principal, request.action(), open.id().value(), request.branch());
+        Actions.Job<?> job = actions.job(principal, request.action(), open.id().value(), branch);
         var plan =
                 new Schedule.Plan(
-                        request.every(), request.cron(), Schedule.Overlap.SKIP, FAILURES_MAX);
+                        request.everyMs().map(Duration::ofMillis),
+                        cron,
+                        Schedule.Overlap.SKIP,
+                        FAILURES_MAX);
         var origin = principal.origin();
         Schedule made =
                 core.store()
@@ -208,21 +209,21 @@ final class AutomationUseCases {
                                     "A graph has at most %d schedules; delete one");
                             return schedule;
                         });
-        return details(open, made);
+        return view(open, made);
     }
 
-    public ScheduleDetails pauseSchedule(
+    public Automation.Schedule pauseSchedule(
             Principal principal, String graph, String name, boolean paused) {
         Graph open = scheduled(principal, graph);
         String stored = schedule(open, name).name();
-        return details(open, paused ? schedules.pause(stored) : schedules.resume(stored));
+        return view(open, paused ? schedules.pause(stored) : schedules.resume(stored));
     }
 
-    public ScheduleDetails deleteSchedule(Principal principal, String graph, String name) {
+    public Automation.Schedule deleteSchedule(Principal principal, String graph, String name) {
         Graph open = scheduled(principal, graph);
         Schedule schedule = schedule(open, name);
         schedules.remove(schedule.name());
-        return details(open, schedule);
+        return view(open, schedule);
     }
 
     private Graph scheduled(Principal principal, String graph) {
@@ -245,38 +246,31 @@ final class AutomationUseCases {
         return graph.id().value() + "/" + name;
     }
 
-    private ScheduleDetails details(Graph graph, Schedule schedule) {
-        return new ScheduleDetails(
+    private Automation.Schedule view(Graph graph, Schedule schedule) {
+        Schedule.ScheduleState state = schedule.course();
+        return new Automation.Schedule(
                 graph.entry().name(),
                 schedule.name().substring(schedule.name().indexOf('/') + 1),
                 actions.nameOf(schedule.job().kind()),
-                schedule,
-                schedule.course().last().flatMap(core.operations()::find));
+                JsonMapper.shared()
+                        .readTree(schedule.job().request())
+                        .path("branch")
+                        .stringValueOpt(),
+                schedule.plan().every().map(Duration::toMillis),
+                schedule.plan().cron().map(Schedule.Cron::expression),
+                schedule.plan().cron().map(Schedule.Cron::zone),
+                state.paused(),
+                state.paused() ? Optional.empty() : Optional.of(state.next()),
+                state.failures(),
+                schedule.job().origin().actor(),
+                state.last().flatMap(core.operations()::find).map(OperationViews::withoutSteps));
     }
 
-    /**
-     * @param graph empty for all graphs of the tenant
-     * @param branch whose commits are events; main if empty
-     */
-    public record Subscription(
-            List<String> events, Optional<String> graph, Optional<String> branch) {}
-
-    /**
-     * @param origin scheme, host and port of its URL
-     * @param secret only when it has just been created
-     */
-    public record WebhookDetails(
-            String name,
-            String origin,
-            Subscription subscription,
-            Optional<String> secret,
-            Optional<Operation> last) {}
-
-    public List<WebhookDetails> webhooks(Principal principal) {
+    public List<Automation.Webhook> webhooks(Principal principal) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list webhooks");
         try (var now = core.store().snapshot()) {
             return Webhook.all(now, principal.tenant()).stream()
-                    .map(each -> details(each, Optional.empty()))
+                    .map(each -> view(each, Optional.empty()))
                     .toList();
         }
     }
@@ -285,20 +279,19 @@ final class AutomationUseCases {
      * Creates or replaces a webhook, with a new secret. Queued deliveries use the new URL and
      * secret.
      */
-    public WebhookDetails putWebhook(
-            Principal principal, String name, String url, Subscription subscription) {
+    public Automation.Webhook putWebhook(
+            Principal principal, String name, Automation.PutWebhook request) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change a webhook");
         requireName("webhook", name);
+        String url = request.url();
         String origin = allowedOrigin(url);
-        List<EventType> events =
-                subscription.events().stream().map(EventType::of).distinct().toList();
+        List<EventType> events = request.events().stream().map(EventType::of).distinct().toList();
         Optional<Graph> graph =
-                subscription
-                        .graph()
+                request.graph()
                         .map(each ->
                                 authorizer.graph(
                                         principal, AccessLevel.READ, "read a graph", each));
-        Optional<String> branch = branch(subscription, events);
+        Optional<String> branch = branch(request, events);
         Optional<CommitTimestamp> head = branch.map(each -> graph.orElseThrow().head(each));
         var random = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(random);
@@ -330,19 +323,19 @@ final class AutomationUseCases {
                             webhook.put(tx, head);
                             return webhook;
                         });
-        return details(made, Optional.of("whsec_" + key));
+        return view(made, Optional.of("whsec_" + key));
     }
 
-    private static Optional<String> branch(Subscription subscription, List<EventType> events) {
+    private static Optional<String> branch(Automation.PutWebhook request, List<EventType> events) {
         if (events.isEmpty()) {
             throw invalid("A webhook needs at least one event");
         }
         boolean commits = events.contains(EventType.BRANCH_COMMITTED);
-        if (commits ? subscription.graph().isEmpty() : subscription.branch().isPresent()) {
+        if (commits ? request.graph().isEmpty() : request.branch().isPresent()) {
             throw invalid(
                     "The event branch.committed needs a graph, and no other event takes a branch");
         }
-        return commits ? Optional.of(subscription.branch().orElse(Branch.MAIN)) : Optional.empty();
+        return commits ? Optional.of(request.branch().orElse(Branch.MAIN)) : Optional.empty();
     }
 
     private String allowedOrigin(String text) {
@@ -369,8 +362,7 @@ final class AutomationUseCases {
     }
 
     /** Queues the event {@code webhook.test}. */
-    public OperationUseCases.OperationDetails testWebhook(
-            Principal principal, String name, Optional<String> key) {
+    public Operation testWebhook(Principal principal, String name, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "test a webhook");
         var made =
                 once.execute(
@@ -389,7 +381,7 @@ final class AutomationUseCases {
         return operations.show(principal, new OperationId(made.text()));
     }
 
-    public WebhookDetails deleteWebhook(Principal principal, String name) {
+    public Automation.Webhook deleteWebhook(Principal principal, String name) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "delete a webhook");
         Webhook deleted =
                 core.store()
@@ -398,7 +390,7 @@ final class AutomationUseCases {
                             webhook.delete(tx);
                             return webhook;
                         });
-        return details(deleted, Optional.empty());
+        return view(deleted, Optional.empty());
     }
 
     private static Webhook webhook(Reader reader, Principal principal, String name) {
@@ -409,18 +401,15 @@ final class AutomationUseCases {
                                 Failure.NOT_FOUND, "There is no webhook '%s'".formatted(name)));
     }
 
-    private WebhookDetails details(Webhook webhook, Optional<String> secret) {
-        var subscription =
-                new Subscription(
-                        webhook.events().stream().map(EventType::word).toList(),
-                        webhook.graph().map(id -> authorizer.name(new GraphId(id)).orElse(id)),
-                        webhook.branch());
-        return new WebhookDetails(
+    private Automation.Webhook view(Webhook webhook, Optional<String> secret) {
+        return new Automation.Webhook(
                 webhook.name(),
                 webhook.origin(),
-                subscription,
+                webhook.events().stream().map(EventType::word).toList(),
+                webhook.graph().map(id -> authorizer.name(new GraphId(id)).orElse(id)),
+                webhook.branch(),
                 secret,
-                core.operations().latest(webhook.target()));
+                core.operations().latest(webhook.target()).map(OperationViews::withoutSteps));
     }
 
     private static void requireName(String of, String name) {

@@ -1,5 +1,7 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
@@ -13,7 +15,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.operations.Operation;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Reader;
@@ -51,9 +52,6 @@ public final class BranchUseCases {
         this.idempotentExecutor = idempotentExecutor;
     }
 
-    /** A deleted branch and its last commit. */
-    public record DeletedBranch(String graph, String branch, CommitTimestamp head) {}
-
     public Branch create(
             Principal principal,
             String graph,
@@ -75,44 +73,42 @@ public final class BranchUseCases {
                 .branches(after, limit);
     }
 
-    /**
-     * A branch with its relation to its parent and to the caller.
-     *
-     * @param ahead the number of commits that the parent does not contain, at most 1,000
-     * @param behind the number of commits of the parent that the branch does not contain
-     * @param last its newest commit
-     * @param mayWrite whether the caller may commit to the branch
-     * @param mayMerge whether the caller may merge reviews into the branch
-     */
-    public record BranchDetails(
-            Branch branch,
-            CommitTimestamp head,
-            int ahead,
-            int behind,
-            Optional<Commit> last,
-            boolean mayWrite,
-            boolean mayMerge,
-            Optional<Operation> lastOperation) {}
-
-    public BranchDetails details(Principal principal, String graph, Branch branch) {
+    /** A branch with its relation to its parent and to the caller. */
+    public History.Branch details(Principal principal, String graph, Branch branch) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a branch", graph);
         boolean mayMerge = Authorizer.mayWrite(principal, branch);
         // a branch that starts at a tag can outlive its parent
         Optional<String> parent = branch.parent().filter(name -> open.findBranch(name).isPresent());
-        return new BranchDetails(
-                branch,
-                open.head(branch.name()),
+        var may = new ArrayList<String>();
+        if (mayMerge && authorizer.mayCommit(principal, open, branch.name())) {
+            may.add("write");
+        }
+        if (mayMerge) {
+            may.add("merge");
+        }
+        return new History.Branch(
+                open.entry().name(),
+                branch.name(),
+                open.head(branch.name()).toString(),
+                branch.parent(),
+                Optional.of(ResponseFormats.time(branch.created().instant())),
+                branch.parent().map(_ -> branch.fork().toString()),
+                branch.rules().isProtected(),
+                branch.rules().allowsSelfMerge(),
+                Optional.of(branch.actor()).filter(_ -> branch.rules().isPrivate()),
                 parent.map(name -> open.missingCommits(name, branch.name())).orElse(0),
                 parent.map(name -> open.missingCommits(branch.name(), name)).orElse(0),
-                open.log(branch.name(), Optional.empty(), 1).stream().findFirst(),
-                mayMerge && authorizer.mayCommit(principal, open, branch.name()),
-                mayMerge,
+                open.log(branch.name(), Optional.empty(), 1).stream()
+                        .findFirst()
+                        .map(last -> GraphViews.commit(last, true)),
+                may,
                 engine.operations()
                         .latest(RequestOperation.target(open.id().value(), branch.name()))
                         // not that of a deleted branch with the same name
                         .filter(last ->
                                 last.created().toEpochMilli()
-                                        >= branch.created().instant().toEpochMilli()));
+                                        >= branch.created().instant().toEpochMilli())
+                        .map(OperationViews::withoutSteps));
     }
 
     /**
@@ -121,7 +117,7 @@ public final class BranchUseCases {
      * @param selfMerge whether authors may merge their own reviews into it
      * @throws HedgerowException FORBIDDEN without the right to administer
      */
-    public BranchDetails protect(
+    public History.Branch protect(
             Principal principal,
             String graph,
             String name,
@@ -152,7 +148,7 @@ public final class BranchUseCases {
     }
 
     /** Deletes a branch, and closes the reviews from and into it. */
-    public DeletedBranch delete(
+    public History.Branch delete(
             Principal principal, String graph, String name, Optional<String> key) {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, "delete a branch", graph);
 
@@ -175,8 +171,21 @@ public final class BranchUseCases {
                                     return head;
                                 });
         engine.freeBranch(open, name);
-        return new DeletedBranch(
-                open.entry().name(), name, GraphUseCases.commit(idempotentResult.text()));
+        return new History.Branch(
+                open.entry().name(),
+                name,
+                idempotentResult.text(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                Optional.empty(),
+                0,
+                0,
+                Optional.empty(),
+                List.of(),
+                Optional.empty());
     }
 
     /** Tags a view. A token with a branch prefix can use only names with this prefix. */
@@ -256,7 +265,7 @@ public final class BranchUseCases {
      *
      * @param progress an exception from it ends a large revert, and nothing is written
      */
-    public RowUseCases.NamedResult revertTo(
+    public WriteResult revertTo(
             Principal principal, String graph, RevertTo revert, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, "revert", graph, revert.branch());
 
@@ -274,15 +283,14 @@ public final class BranchUseCases {
                                                 () -> open.revertTo(request, run.and(progress)))
                                         .orThrow());
 
-        return new RowUseCases.NamedResult(open.entry().name(), revert.branch(), reverted);
+        return RowViews.written(open, revert.branch(), reverted);
     }
 
     /** Previews a revert. Writes nothing. */
-    public RowUseCases.NamedPreview previewRevertTo(
-            Principal principal, String graph, RevertTo revert) {
+    public WriteResult previewRevertTo(Principal principal, String graph, RevertTo revert) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a revert", graph);
-        return new RowUseCases.NamedPreview(
-                open.entry().name(),
+        return RowViews.previewed(
+                open,
                 revert.branch(),
                 engine.charged(
                         principal.account(),

@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
@@ -24,6 +25,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Freshness;
@@ -109,8 +111,7 @@ public final class GraphUseCases {
      *
      * @param progress an exception from it ends the fork, and there is no new graph
      */
-    public RowUseCases.NamedResult fork(
-            Principal principal, Fork fork, MergeRequest.Progress progress) {
+    public WriteResult fork(Principal principal, Fork fork, MergeRequest.Progress progress) {
         authorizer.checkTenant(principal, AccessLevel.WRITE, "fork a graph");
         Graph source = authorizer.graph(principal, AccessLevel.READ, "fork a graph", fork.graph());
         Graph made =
@@ -131,10 +132,8 @@ public final class GraphUseCases {
                                         () -> stageFork(source, fork.at(), operation, progress)));
         Commit first =
                 made.log(Branch.MAIN, Optional.of(made.entry().created().next()), 1).getFirst();
-        return new RowUseCases.NamedResult(
-                made.entry().name(),
-                Branch.MAIN,
-                new WriteOutcome.Committed(first.id(), first.counts(), false));
+        return RowViews.written(
+                made, Branch.MAIN, new WriteOutcome.Committed(first.id(), first.counts(), false));
     }
 
     private Graphs.Staged stageFork(
@@ -232,16 +231,13 @@ public final class GraphUseCases {
         SIZE
     }
 
-    /** Graphs in an order, with the position of the next page; empty on the last one. */
-    public record OrderedPage(List<Summary> graphs, Optional<Integer> next) {}
-
     /**
      * The caller's graphs in an order that looks at all of them. It can be some seconds old.
      *
      * @param pattern as in {@link #list}
      * @param from the number of graphs on the pages before
      */
-    public OrderedPage ordered(
+    public Page<Summary> ordered(
             Principal principal, String pattern, Order order, int from, int limit) {
         authorizer.check(principal, AccessLevel.READ, "list graphs");
         var matching = new GraphPattern(pattern);
@@ -253,9 +249,9 @@ public final class GraphUseCases {
                         .skip(from)
                         .limit(limit + 1L)
                         .toList();
-        return new OrderedPage(
+        return new Page<>(
                 all.stream().limit(limit).flatMap(rank -> summary(rank.id()).stream()).toList(),
-                all.size() > limit ? Optional.of(from + limit) : Optional.empty());
+                all.size() > limit ? Optional.of(String.valueOf(from + limit)) : Optional.empty());
     }
 
     /** Empty for a graph that was deleted. */

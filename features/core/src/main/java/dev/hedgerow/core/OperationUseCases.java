@@ -17,8 +17,6 @@ import dev.hedgerow.kernel.Page;
 import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Operations;
-import dev.hedgerow.operations.ProgressReport;
-import dev.hedgerow.operations.RecordedStep;
 import dev.hedgerow.operations.Selection;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Target;
@@ -54,27 +52,8 @@ public final class OperationUseCases {
         this.idempotentExecutor = idempotentExecutor;
     }
 
-    /**
-     * An operation with its steps and progress.
-     *
-     * @param names of the graphs among its targets, by the target's id; a deleted graph has none
-     * @param blockers the operations for which it waits, as far as the caller can access them
-     */
-    public record OperationDetails(
-            Operation operation,
-            List<RecordedStep> steps,
-            Optional<ProgressReport> progress,
-            Map<String, String> names,
-            List<Operation> blockers) {
-        public OperationDetails {
-            steps = List.copyOf(steps);
-            names = Map.copyOf(names);
-            blockers = List.copyOf(blockers);
-        }
-    }
-
     /** The operations that the caller can access, newest first. */
-    public Page<OperationDetails> list(
+    public dev.hedgerow.api.Operation.Page list(
             Principal principal, Selection selection, Page.Request page) {
         authorizer.check(principal, AccessLevel.READ, "list operations");
         return seen(
@@ -84,7 +63,7 @@ public final class OperationUseCases {
     }
 
     /** The operations on a target that the caller can access, newest first. */
-    public Page<OperationDetails> history(
+    public dev.hedgerow.api.Operation.Page history(
             Principal principal, Target target, Selection selection, Page.Request page) {
         authorizer.check(principal, AccessLevel.READ, "list operations");
         return seen(
@@ -92,13 +71,13 @@ public final class OperationUseCases {
                 operations.history(target, selection, each -> isFor(principal, each), page));
     }
 
-    private Page<OperationDetails> seen(Principal principal, Page<Operation> page) {
-        return new Page<>(
+    private dev.hedgerow.api.Operation.Page seen(Principal principal, Page<Operation> page) {
+        return new dev.hedgerow.api.Operation.Page(
                 page.items().stream().map(each -> seen(principal, each)).toList(), page.next());
     }
 
-    private OperationDetails seen(Principal principal, Operation operation) {
-        return new OperationDetails(
+    private dev.hedgerow.api.Operation seen(Principal principal, Operation operation) {
+        return OperationViews.detailed(
                 operation,
                 operations.steps(operation.id()),
                 operations.progress(operation.id()),
@@ -132,7 +111,7 @@ public final class OperationUseCases {
         return names;
     }
 
-    public OperationDetails show(Principal principal, OperationId id) {
+    public dev.hedgerow.api.Operation show(Principal principal, OperationId id) {
         authorizer.check(principal, AccessLevel.READ, "read an operation");
         return seen(principal, require(principal, id));
     }
@@ -171,7 +150,8 @@ public final class OperationUseCases {
     }
 
     /** Cancels an operation. This needs the same right as starting it. */
-    public OperationDetails cancel(Principal principal, OperationId id, Optional<String> key) {
+    public dev.hedgerow.api.Operation cancel(
+            Principal principal, OperationId id, Optional<String> key) {
         authorizer.check(principal, AccessLevel.WRITE, CANCEL);
         Operation operation = require(principal, id);
         checkStart(principal, CANCEL, operation);
@@ -192,7 +172,8 @@ public final class OperationUseCases {
      * Runs an operation that ended without success again, as a new one. This needs the same right
      * as starting it.
      */
-    public OperationDetails retry(Principal principal, OperationId id, Optional<String> key) {
+    public dev.hedgerow.api.Operation retry(
+            Principal principal, OperationId id, Optional<String> key) {
         authorizer.check(principal, AccessLevel.WRITE, RETRY);
         checkStart(principal, RETRY, require(principal, id));
         var origin = principal.origin();

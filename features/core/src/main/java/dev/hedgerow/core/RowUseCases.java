@@ -1,5 +1,9 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.FindResult;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.database.RowSearch;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
@@ -36,7 +40,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -61,19 +64,6 @@ public final class RowUseCases {
         this.engine = engine;
         this.authorizer = authorizer;
     }
-
-    /**
-     * The result of a write, with the resolved names.
-     *
-     * @param graph the graph's name
-     */
-    public record NamedResult(String graph, String branch, WriteOutcome.Committed outcome) {}
-
-    /** The preview of a load, with the resolved names. */
-    public record NamedPreview(String graph, String branch, LoadRequest.Preview preview) {}
-
-    /** The difference between two views, with the name of the graph. */
-    public record DiffResult(String graph, Difference difference) {}
 
     /** A request to change rows. */
     public record Mutation(
@@ -100,16 +90,13 @@ public final class RowUseCases {
         }
     }
 
-    /** A node at a commit. */
-    public record NodeAt(String graph, CommitTimestamp commit, Node node) {}
-
     /**
      * Writes mixed rows as one atomic commit. If rows are invalid, the failure lists all problems.
      */
-    public NamedResult mutate(Principal principal, String graph, Mutation mutation) {
+    public WriteResult mutate(Principal principal, String graph, Mutation mutation) {
         Graph open = authorizer.commit(principal, "write rows", graph, mutation.branch());
-        return new NamedResult(
-                open.entry().name(), mutation.branch(), write(principal, open, mutation).orThrow());
+        return RowViews.written(
+                open, mutation.branch(), write(principal, open, mutation).orThrow());
     }
 
     private WriteOutcome write(Principal principal, Graph graph, Mutation mutation) {
@@ -179,7 +166,7 @@ public final class RowUseCases {
     }
 
     /** Loads inputs as one atomic commit. */
-    public NamedResult load(Principal principal, String graph, Load load) {
+    public WriteResult load(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
         WriteOutcome.Committed committed =
                 RequestOperation.run(
@@ -189,16 +176,14 @@ public final class RowUseCases {
                         open,
                         load.branch(),
                         run -> charged(principal, load, run::progress, open::load).orThrow());
-        return new NamedResult(open.entry().name(), load.branch(), committed);
+        return RowViews.written(open, load.branch(), committed);
     }
 
     /** Previews a load. Writes nothing. Fails if the load would be refused. */
-    public NamedPreview previewLoad(Principal principal, String graph, Load load) {
+    public WriteResult previewLoad(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
-        return new NamedPreview(
-                open.entry().name(),
-                load.branch(),
-                charged(principal, load, _ -> {}, open::previewLoad));
+        return RowViews.previewed(
+                open, load.branch(), charged(principal, load, _ -> {}, open::previewLoad));
     }
 
     /**
@@ -249,8 +234,13 @@ public final class RowUseCases {
     }
 
     /** A node by its key, whose values can be text. */
-    public NodeAt node(
-            Principal principal, String graph, String type, List<Object> key, ViewAddress at) {
+    public FindResult.NodeAt node(
+            Principal principal,
+            String graph,
+            String type,
+            List<Object> key,
+            ViewAddress at,
+            boolean safe) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
         var entity = new EntityKey.NodeKey(type, key);
         try (GraphView view = released(open, at)) {
@@ -262,7 +252,11 @@ public final class RowUseCases {
                                             Failure.ENTITY_NOT_FOUND,
                                             "There is no %s in %s@%s"
                                                     .formatted(entity, open.entry().name(), at)));
-            return new NodeAt(open.entry().name(), view.commit(), node);
+            return new FindResult.NodeAt(
+                    open.entry().name(),
+                    at.toString(),
+                    view.commit().toString(),
+                    RowViews.node(node, safe));
         }
     }
 
@@ -278,10 +272,10 @@ public final class RowUseCases {
     }
 
     /**
-     * The captions of the nodes at the ends of an open graph's changed relationships, by id, from
-     * the first view that has them.
+     * Changes with the captions of the nodes at the ends of an open graph's relationships, from the
+     * first view that has them.
      */
-    public Map<Object, String> ends(
+    public List<History.Change> captioned(
             Principal principal, String graph, List<Change> changes, List<CommitTimestamp> views) {
         var missing = new HashSet<EntityKey.NodeKey>();
         for (Change each : changes) {
@@ -305,7 +299,7 @@ public final class RowUseCases {
                                                 .orElse(null)));
             }
         }
-        return captions;
+        return RowViews.changes(changes, captions);
     }
 
     /**
@@ -314,7 +308,7 @@ public final class RowUseCases {
      *
      * @throws HedgerowException PRECONDITION_FAILED if the branch gets a commit meanwhile
      */
-    public NamedResult unify(
+    public WriteResult unify(
             Principal principal,
             String graph,
             String from,
@@ -330,8 +324,8 @@ public final class RowUseCases {
                         message.orElse("Unify duplicates with " + into),
                         principal.actor(),
                         idempotency(principal, key));
-        return new NamedResult(
-                open.entry().name(),
+        return RowViews.written(
+                open,
                 from,
                 engine.charged(
                         principal.account(),
@@ -340,21 +334,14 @@ public final class RowUseCases {
                                         open, into, request, new Ids(engine.environment()))));
     }
 
-    /** The changes of one node, with the name of its graph. */
-    public record NodeChanges(String graph, List<Commit.NodeChange> commits) {
-        public NodeChanges {
-            commits = List.copyOf(commits);
-        }
-    }
-
     /** The commits before the given one that changed a node, newest first. */
-    public NodeChanges history(
+    public History.NodeHistory history(
             Principal principal,
             String graph,
             String branch,
             EntityKey.NodeKey node,
-            Optional<CommitTimestamp> before,
-            int limit) {
+            PageRequest page) {
+        Optional<CommitTimestamp> before = page.after().map(GraphUseCases::commit);
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read the history", graph);
         List<Commit.NodeChange> changes =
                 engine.charged(
@@ -364,7 +351,7 @@ public final class RowUseCases {
                                         branch,
                                         stored(open.schema(Branch.MAIN), node),
                                         before,
-                                        limit));
+                                        page.limit()));
         boolean isKnown =
                 changes.stream()
                         .map(Commit.NodeChange::change)
@@ -378,7 +365,12 @@ public final class RowUseCases {
                     "There is no node %s in %s@%s, and there was none; only nodes have a history"
                             .formatted(node, open.entry().name(), branch));
         }
-        return new NodeChanges(open.entry().name(), changes);
+        return new History.NodeHistory(
+                open.entry().name(),
+                branch,
+                changes.stream().map(RowViews::nodeChange).toList(),
+                changes.stream().allMatch(Commit.NodeChange::complete),
+                page.next(changes, last -> last.commit().id().toString()));
     }
 
     /** Finds rows by the values of their properties, page by page. */
@@ -455,16 +447,24 @@ public final class RowUseCases {
      * The difference between two views, also of different branches, with both versions of each row.
      * The cost depends on the number of changes.
      */
-    public DiffResult diff(
+    public History.Diff diff(
             Principal principal,
             String graph,
             ViewAddress from,
             ViewAddress to,
             Difference.Selection selection) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "compare", graph);
-        return new DiffResult(
+        Difference found =
+                engine.charged(principal.account(), () -> open.diff(from, to, selection));
+        return new History.Diff(
                 open.entry().name(),
-                engine.charged(principal.account(), () -> open.diff(from, to, selection)));
+                found.from().toString(),
+                found.to().toString(),
+                GraphViews.counts(found.counts()),
+                found.counted(),
+                captioned(principal, graph, found.changes(), List.of(found.to(), found.from())),
+                found.truncated(),
+                found.next());
     }
 
     /** The changes of one commit; empty if the branch does not have the commit. */

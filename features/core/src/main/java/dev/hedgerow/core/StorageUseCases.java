@@ -1,5 +1,8 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.Graph.Deleted;
+import dev.hedgerow.api.Graph.Storage;
+import dev.hedgerow.api.NodeStatus.Backup;
 import dev.hedgerow.database.host.CompactGraph;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.Engine;
@@ -21,7 +24,6 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
-import dev.hedgerow.store.Backups.Backup;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
@@ -29,7 +31,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,23 +68,20 @@ public final class StorageUseCases {
         this.idempotentExecutor = idempotentExecutor;
     }
 
-    /**
-     * The retention and the size of a graph on this node.
-     *
-     * @param scope its retention and horizon
-     * @param diskBytes approximately, after compression
-     */
-    public record GraphStorage(
-            CatalogEntry graph, Store.Scope scope, Store.Usage usage, long diskBytes) {}
-
     /** Measures a graph. The sizes of a large one can be some minutes old. */
-    public GraphStorage show(Principal principal, String graph) {
+    public Storage show(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a graph", graph);
         Store store = engine.store();
-        return new GraphStorage(
-                open.entry(),
-                store.transact(tx -> scope(tx, open)),
-                sizes.usage(open.id()),
+        Store.Scope scope = store.transact(tx -> scope(tx, open));
+        Store.Usage usage = sizes.usage(open.id());
+        return new Storage(
+                open.entry().name(),
+                scope.retention().map(retention -> Math.toIntExact(retention.toDays())),
+                Optional.of(scope.horizon())
+                        .filter(horizon -> horizon.isAfter(open.entry().created()))
+                        .map(horizon -> ResponseFormats.time(horizon.instant())),
+                usage.state(),
+                usage.history(),
                 store.versions().bytes(open.keys()));
     }
 
@@ -100,7 +98,7 @@ public final class StorageUseCases {
      *
      * @param retention empty for ever. A longer one brings nothing back.
      */
-    public GraphStorage retain(
+    public Storage retain(
             Principal principal, String graph, Optional<Duration> retention, Optional<String> key) {
         Graph open =
                 authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
@@ -242,13 +240,6 @@ public final class StorageUseCases {
                         .text());
     }
 
-    /**
-     * A graph that can be undeleted.
-     *
-     * @param expires it is removed within an hour after this time
-     */
-    public record Deleted(CatalogEntry graph, Instant deleted, Instant expires) {}
-
     /** The caller's deleted graphs after the one with the given id, ordered by id. */
     public List<Deleted> deleted(Principal principal, Optional<String> after, int limit) {
         authorizer.check(principal, AccessLevel.ADMINISTER, "list deleted graphs");
@@ -258,20 +249,14 @@ public final class StorageUseCases {
                     .limit(limit)
                     .map(each ->
                             new Deleted(
-                                    each.entry(),
-                                    each.deleted(),
-                                    each.deleted().plus(GraphDeletion.KEPT)))
+                                    each.entry().id().value(),
+                                    each.entry().name(),
+                                    ResponseFormats.time(each.entry().created().instant()),
+                                    ResponseFormats.time(each.deleted()),
+                                    ResponseFormats.time(each.deleted().plus(GraphDeletion.KEPT))))
                     .toList();
         }
     }
-
-    /**
-     * A completed backup.
-     *
-     * @param folder on the node's machine
-     * @param stamp the newest transaction in it
-     */
-    public record CreatedBackup(String folder, CommitTimestamp stamp, long bytes) {}
 
     /**
      * Backs up the store at one timestamp into a folder of the node's machine, while the node runs.
@@ -280,7 +265,7 @@ public final class StorageUseCases {
      * @param checkPlace throws if the node would not keep a backup in that directory
      * @throws HedgerowException INVALID_REQUEST, ALREADY_EXISTS, DISK_FULL, INPUT_OUTPUT
      */
-    public CreatedBackup backup(
+    public Backup backup(
             Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up the node");
         String act = "backup " + folder;
@@ -295,7 +280,7 @@ public final class StorageUseCases {
             // a backup has all secrets of the store
             var _ = PrivateFolders.make(target);
         }
-        Backup backup = engine.store().backup(target);
+        var backup = engine.store().backup(target);
         LOG.log(
                 Level.INFO,
                 "backup up to {0} in {1} created by {2}",
@@ -317,11 +302,13 @@ public final class StorageUseCases {
         return decode(folder, idempotentResult.text());
     }
 
-    private static CreatedBackup decode(String folder, String result) {
+    private static Backup decode(String folder, String result) {
         int space = result.indexOf(' ');
-        return new CreatedBackup(
+        CommitTimestamp stamp = GraphUseCases.commit(result.substring(0, space));
+        return new Backup(
                 folder,
-                GraphUseCases.commit(result.substring(0, space)),
+                stamp.toString(),
+                ResponseFormats.time(stamp.instant()),
                 Long.parseLong(result.substring(space + 1)));
     }
 

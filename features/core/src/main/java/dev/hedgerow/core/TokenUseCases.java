@@ -1,5 +1,7 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.Token;
+import dev.hedgerow.api.Token.Tenant;
 import dev.hedgerow.core.AccessTokens.AccessToken;
 import dev.hedgerow.core.Principal.Scope;
 import dev.hedgerow.database.host.Engine;
@@ -80,27 +82,8 @@ public final class TokenUseCases {
         }
     }
 
-    /**
-     * An access token as the API shows it.
-     *
-     * @param graphs the names of the accessible graphs that still exist
-     * @param secret only in the response that creates the token
-     */
-    public record TokenDetails(AccessToken token, List<String> graphs, Optional<String> secret) {
-        public TokenDetails {
-            graphs = List.copyOf(graphs);
-        }
-    }
-
-    /**
-     * A revoked token with the name of its holder.
-     *
-     * @param unconfirmed nodes that may accept it until their grace period ends
-     */
-    public record RevokedToken(String id, String actor, List<String> unconfirmed) {}
-
     /** Creates a token. A repeated request with the same key gets the result without the secret. */
-    public TokenDetails create(Principal principal, TokenRequest requested, Optional<String> key) {
+    public Token create(Principal principal, TokenRequest requested, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "create tokens");
         AccessToken token = token(principal, requested);
         String secret = tokens.newSecret();
@@ -115,7 +98,7 @@ public final class TokenUseCases {
                         });
         if (idempotentResult.replayed()) {
             try (var now = engine.store().snapshot()) {
-                return shown(require(now, principal, idempotentResult.text()));
+                return shown(require(now, principal, idempotentResult.text()), Optional.empty());
             }
         }
         LOG.log(
@@ -126,7 +109,7 @@ public final class TokenUseCases {
                 principal.actor(),
                 token.right(),
                 token.scope());
-        return new TokenDetails(token, names(token.scope()), Optional.of(secret));
+        return shown(token, Optional.of(secret));
     }
 
     private AccessToken token(Principal principal, TokenRequest requested) {
@@ -194,13 +177,15 @@ public final class TokenUseCases {
     }
 
     /** The tenant's tokens after the id, oldest first. */
-    public List<TokenDetails> list(Principal principal, Optional<String> after, int limit) {
+    public List<Token> list(Principal principal, Optional<String> after, int limit) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list tokens");
-        return tokens.list(principal.tenant(), after, limit).stream().map(this::shown).toList();
+        return tokens.list(principal.tenant(), after, limit).stream()
+                .map(token -> shown(token, Optional.empty()))
+                .toList();
     }
 
     /** Revokes the token. The next request with it is refused. */
-    public RevokedToken revoke(Principal principal, String id, Optional<String> key) {
+    public Token.Revoked revoke(Principal principal, String id, Optional<String> key) {
         authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "revoke tokens");
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor.execute(
@@ -218,15 +203,29 @@ public final class TokenUseCases {
                 id,
                 idempotentResult.text(),
                 principal.actor());
-        return new RevokedToken(id, idempotentResult.text(), tokens.confirmRevocations());
+        return new Token.Revoked(
+                id,
+                idempotentResult.text(),
+                Optional.of(tokens.confirmRevocations()).filter(nodes -> !nodes.isEmpty()));
     }
 
     private AccessToken require(Reader reader, Principal principal, String id) {
         return tokens.find(reader, principal.tenant(), id).orElseThrow(() -> missing(id));
     }
 
-    private TokenDetails shown(AccessToken token) {
-        return new TokenDetails(token, names(token.scope()), Optional.empty());
+    private Token shown(AccessToken token, Optional<String> secret) {
+        return new Token(
+                token.id(),
+                secret,
+                token.actor(),
+                token.tenant(),
+                ResponseFormats.word(token.right()),
+                token.scope().graphs().map(_ -> names(token.scope())),
+                token.scope().branches(),
+                token.scope().queries().map(List::copyOf),
+                token.issuer(),
+                ResponseFormats.time(token.created()),
+                token.expires().map(ResponseFormats::time));
     }
 
     /** The patterns of a scope and the names of its graphs. Deleted ones have none. */
@@ -234,13 +233,6 @@ public final class TokenUseCases {
         List<String> named = scope.graphs().map(fleet.directory()::names).orElse(List.of());
         return Stream.concat(scope.patterns().stream(), named.stream()).sorted().toList();
     }
-
-    /**
-     * A namespace of graphs and tokens.
-     *
-     * @param secret of its first administrator, only in the response that creates it
-     */
-    public record Tenant(String name, long graphs, Optional<String> secret) {}
 
     /** Creates a tenant with a token that administers it. */
     public Tenant createTenant(Principal principal, String name, Optional<String> key) {

@@ -10,20 +10,13 @@ import dev.hedgerow.api.FleetEndpoints.PutTierRequest;
 import dev.hedgerow.api.FleetEndpoints.RemoveCellRequest;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.cells.CellStatus;
 import dev.hedgerow.cells.Explanation;
-import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Tier;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.OperationViews;
-import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.kernel.OperationId;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,40 +58,30 @@ final class CellRoutes {
     }
 
     private Cell.Cells list(Call call) {
-        return new Cell.Cells(
-                fleet.cells(call.principal()).stream().map(CellRoutes::view).toList(),
-                fleet.moving(call.principal()).stream().map(CellRoutes::view).toList());
+        return new Cell.Cells(fleet.cells(call.principal()), fleet.moving(call.principal()));
     }
 
     private Cell create(Call call, Cell.CreateCell body) {
-        return view(
-                fleet.createCell(
-                        call.principal(),
-                        body.name(),
-                        body.tier().orElse(Tier.STANDARD.name()),
-                        call.key()));
+        return fleet.createCell(
+                call.principal(),
+                body.name(),
+                body.tier().orElse(Tier.STANDARD.name()),
+                call.key());
     }
 
     private Cell remove(Call call, RemoveCellRequest request) {
-        return view(fleet.removeCell(call.principal(), request.cell(), request.lost(), call.key()));
+        return fleet.removeCell(call.principal(), request.cell(), request.lost(), call.key());
     }
 
     private Cell cordon(Call call, OfCell request, boolean isCordoned) {
-        return view(fleet.cordon(call.principal(), request.cell(), isCordoned, call.key()));
+        return fleet.cordon(call.principal(), request.cell(), isCordoned, call.key());
     }
 
     private Cell.PlacementPage graphs(Call call, ListCellGraphsRequest request) {
         int limit = request.page().limit();
         List<Cell.Placement> page =
-                fleet
-                        .graphsIn(
-                                call.principal(),
-                                request.cell(),
-                                request.page().after().orElse(""),
-                                limit)
-                        .stream()
-                        .map(CellRoutes::view)
-                        .toList();
+                fleet.graphsIn(
+                        call.principal(), request.cell(), request.page().after().orElse(""), limit);
         return new Cell.PlacementPage(page, request.page().next(page, last -> last.graph()));
     }
 
@@ -113,21 +96,18 @@ final class CellRoutes {
     }
 
     private Operation drain(Call call, OfCell request) {
-        return started(call.principal(), fleet.drain(call.principal(), request.cell(), call.key()));
+        return operations.show(
+                call.principal(), fleet.drain(call.principal(), request.cell(), call.key()));
     }
 
     private Operation rebalance(Call call) {
-        return started(call.principal(), fleet.rebalance(call.principal(), call.key()));
+        return operations.show(call.principal(), fleet.rebalance(call.principal(), call.key()));
     }
 
     private Operation reconcile(Call call, Cell.Reconcile body) {
-        return started(
+        return operations.show(
                 call.principal(),
                 fleet.reconcile(call.principal(), body.apply().orElse(false), call.key()));
-    }
-
-    private Operation started(Principal principal, OperationId id) {
-        return OperationViews.seen(operations.show(principal, id));
     }
 
     private Cell.Tiers tiers(Call call) {
@@ -147,24 +127,7 @@ final class CellRoutes {
     }
 
     private Cell.Placement placement(Call call, OfGraph request) {
-        return view(fleet.locate(call.principal(), request.graph()));
-    }
-
-    private static Cell.Placement view(FleetUseCases.PlacementDetails details) {
-        Placement row = details.placement();
-        CellStatus status = details.cell();
-        return new Cell.Placement(
-                row.graph().value(),
-                row.name(),
-                row.actor(),
-                row.tenant(),
-                status.cell().name(),
-                status.tier().name(),
-                row.parent().map(GraphId::value),
-                ResponseFormats.word(row.state()),
-                details.destination(),
-                row.epoch(),
-                status.report().members().stream().map(member -> member.url()).toList());
+        return fleet.locate(call.principal(), request.graph());
     }
 
     private Cell.Explanation explain(Call call, ExplainPlacementRequest request) {
@@ -193,29 +156,5 @@ final class CellRoutes {
                 tier.slots(),
                 Optional.of(tier.graphBytes()).filter(bytes -> bytes > 0),
                 Optional.of(tier.queryBytes()).filter(bytes -> bytes > 0));
-    }
-
-    private static Cell view(FleetUseCases.CellDetails details) {
-        CellStatus status = details.status();
-        var load = status.report().load();
-        return new Cell(
-                status.cell().name(),
-                status.cell().number(),
-                ResponseFormats.word(status.cell().state()),
-                status.isSilent(),
-                status.tier().name(),
-                status.report().members().stream()
-                        .map(each ->
-                                new Cell.Member(
-                                        each.instance(), each.url(), each.zone(), each.volumes()))
-                        .toList(),
-                status.graphs(),
-                status.tier().slots(),
-                load.stored(),
-                load.free(),
-                load.queryMemory(),
-                status.heard().map(ResponseFormats::time),
-                details.last().map(OperationViews::withoutSteps),
-                details.token());
     }
 }

@@ -1,6 +1,10 @@
 package dev.hedgerow.placement;
 
-import dev.hedgerow.cluster.Cluster;
+import dev.hedgerow.api.Cluster;
+import dev.hedgerow.api.Instance;
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Volume;
 import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinAnswer;
@@ -11,11 +15,11 @@ import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.dynamodb.TableRanges;
 import dev.hedgerow.fleet.Fleet;
-import dev.hedgerow.fleet.Instance;
-import dev.hedgerow.fleet.Volume;
 import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -26,7 +30,6 @@ import dev.hedgerow.kernel.Page;
 import dev.hedgerow.machines.Inventory;
 import dev.hedgerow.machines.Machines;
 import dev.hedgerow.machines.Provider;
-import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.KeyRange;
@@ -34,11 +37,13 @@ import dev.hedgerow.store.Store;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
 /** Lists and changes the members and the ranges of the node's cluster. */
 public final class ClusterUseCases {
+    private static final int CRC_DIGITS = 8;
     private static final System.Logger LOG = System.getLogger(ClusterUseCases.class.getName());
 
     /** The longest retention, of a cluster and of a single node. */
@@ -56,7 +61,7 @@ public final class ClusterUseCases {
         this.authorizer = core.authorizer();
     }
 
-    private Cluster cluster() {
+    private dev.hedgerow.cluster.Cluster cluster() {
         return core.cluster()
                 .orElseThrow(() ->
                         HedgerowException.of(
@@ -64,38 +69,40 @@ public final class ClusterUseCases {
                                 "This node runs alone; stop it, and make it a cluster with 'hedgerow cluster init'"));
     }
 
-    /** The members of a cluster with its id. */
-    public record Members(
-            String cluster, List<ClusterMember> members, Duration retention, int format) {
-        public Members {
-            members = List.copyOf(members);
-        }
-    }
-
-    /** A join token, which is not shown again. */
-    public record CreatedToken(String token, Instant expires) {}
-
     /**
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
-    public Members members(Principal principal) {
+    public Cluster members(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list the members of the cluster");
         return shown(cluster().members());
     }
 
-    private Members shown(List<ClusterMember> members) {
-        return new Members(cluster().id(), members, cluster().retention(), cluster().format());
+    private Cluster shown(List<ClusterMember> members) {
+        return new Cluster(
+                cluster().id(),
+                members.stream().map(ClusterUseCases::member).toList(),
+                (int) cluster().retention().toDays(),
+                cluster().format());
     }
 
-    /** Ends a rolling upgrade. See {@link Cluster#upgrade}. */
-    public Members upgrade(Principal principal) {
+    private static Cluster.Member member(ClusterMember member) {
+        String voter = member.votes() ? "voter" : "learner";
+        return new Cluster.Member(
+                member.node(),
+                member.address(),
+                member.leads() ? "leader" : voter,
+                member.silentMillis());
+    }
+
+    /** Ends a rolling upgrade. See {@link dev.hedgerow.cluster.Cluster#upgrade}. */
+    public Cluster upgrade(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "upgrade the cluster");
         cluster().upgrade();
         LOG.log(Level.INFO, "format {0} activated by {1}", cluster().format(), principal.actor());
         return shown(cluster().members());
     }
 
-    /** See {@link Cluster#rotateKey}. */
+    /** See {@link dev.hedgerow.cluster.Cluster#rotateKey}. */
     public long rotateKey(Principal principal, String node) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "rotate keys of members");
         long generation = cluster().rotateKey(new InstanceId(node));
@@ -104,7 +111,7 @@ public final class ClusterUseCases {
     }
 
     /** Sets how long old versions stay readable on all members. */
-    public Members setRetention(Principal principal, int days) {
+    public Cluster setRetention(Principal principal, int days) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the retention");
         if (days < 1 || days > RETENTION_DAYS_MAX) {
             throw HedgerowException.of(
@@ -115,17 +122,6 @@ public final class ClusterUseCases {
         LOG.log(Level.INFO, "retention set to {0} days by {1}", days, principal.actor());
         return shown(cluster().members());
     }
-
-    /**
-     * A range of the store.
-     *
-     * @param content what was moved, for example {@code graph shop}; empty in the system group, and
-     *     after its deletion
-     */
-    public record Range(Store.Range stored, Optional<String> content) {}
-
-    /** The ranges in the order of their keys, and the groups that own them. */
-    public record Ranges(List<Range> ranges, List<GroupStatus> groups) {}
 
     /** What moves to another group. */
     public sealed interface Keys {
@@ -142,23 +138,54 @@ public final class ClusterUseCases {
     /**
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
-    public Ranges ranges(Principal principal) {
+    public Cluster.Ranges ranges(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list the ranges of the cluster");
         List<Store.Range> stored = store().ranges();
         List<TableRanges> tables =
                 stored.size() == 1
                         ? List.of()
                         : store().transact(tx -> TableRanges.list(tx.snapshot()));
-        return new Ranges(
-                stored.stream().map(range -> new Range(range, content(range, tables))).toList(),
-                cluster().groups());
+        return new Cluster.Ranges(
+                stored.stream().map(range -> view(range, tables)).toList(),
+                cluster().groups().stream().map(ClusterUseCases::group).toList());
+    }
+
+    private static Cluster.Range view(Store.Range stored, List<TableRanges> tables) {
+        return new Cluster.Range(
+                stored.keys().from().toString(),
+                stored.keys().to().toString(),
+                stored.group(),
+                Optional.of(stored.generation())
+                        .filter(moved -> moved.isAfter(CommitTimestamp.ZERO))
+                        .map(CommitTimestamp::toString),
+                content(stored, tables));
+    }
+
+    private static Cluster.Group group(GroupStatus group) {
+        return new Cluster.Group(
+                group.group(),
+                group.term(),
+                group.committed(),
+                group.replicas().stream().map(each -> replica(each, group.committed())).toList());
+    }
+
+    private static Cluster.Replica replica(GroupStatus.Replica replica, long committed) {
+        Cluster.Member member = member(replica.member());
+        return new Cluster.Replica(
+                member.node(),
+                member.address(),
+                member.role(),
+                replica.applied().map(applied -> Math.max(0, committed - applied)),
+                replica.bytes(),
+                replica.clockOffsetMillis());
     }
 
     private Store store() {
         return core.store();
     }
 
-    private Optional<String> content(Store.Range range, List<TableRanges> tables) {
+    /** What was moved; empty in the system group, and after its deletion. */
+    private static Optional<String> content(Store.Range range, List<TableRanges> tables) {
         if (range.group() == 0) {
             return Optional.empty();
         }
@@ -169,7 +196,7 @@ public final class ClusterUseCases {
     }
 
     /** Splits keys from their range, and gives them to a group. See {@link Store#move}. */
-    public Ranges move(Principal principal, Keys keys, int group) {
+    public Cluster.Ranges move(Principal principal, Keys keys, int group) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "move ranges");
         var _ = cluster();
         store().move(find(keys), group);
@@ -203,12 +230,13 @@ public final class ClusterUseCases {
     }
 
     /** Creates a token with which one node can join the cluster. */
-    public CreatedToken createToken(Principal principal) {
+    public Cluster.JoinToken createToken(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "let nodes join the cluster");
         Instant now = core.environment().clock().instant();
         String token = cluster().createToken();
         LOG.log(Level.INFO, "join token created by {0}", principal.actor());
-        return new CreatedToken(token, now.plus(Cluster.TOKEN_VALID));
+        return new Cluster.JoinToken(
+                token, ResponseFormats.time(now.plus(dev.hedgerow.cluster.Cluster.TOKEN_VALID)));
     }
 
     /** Gives a new node its certificate. The request proves itself with a join token. */
@@ -219,23 +247,26 @@ public final class ClusterUseCases {
     }
 
     /** Makes another member the leader of a group. */
-    public Members transfer(Principal principal, int group, String node) {
+    public Cluster transfer(Principal principal, int group, String node) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the leader");
         return shown(cluster().transfer(group, new InstanceId(node)));
     }
-
-    /** The checksum of a member's data at a timestamp. */
-    public record MemberChecksum(String node, CommitTimestamp at, Store.Checksum checksum) {}
 
     /**
      * Reads all data of a member.
      *
      * @param at the timestamp of an earlier checksum, to compare with it
      */
-    public MemberChecksum checksum(Principal principal, String node, Optional<CommitTimestamp> at) {
+    public Cluster.Checksum checksum(
+            Principal principal, String node, Optional<CommitTimestamp> at) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "verify the members");
         CommitTimestamp read = at.orElseGet(cluster()::now);
-        return new MemberChecksum(node, read, cluster().checksum(new InstanceId(node), read));
+        Store.Checksum sum = cluster().checksum(new InstanceId(node), read);
+        return new Cluster.Checksum(
+                node,
+                read.toString(),
+                sum.rows(),
+                HexFormat.of().toHexDigits(sum.crc(), CRC_DIGITS));
     }
 
     /**
@@ -243,7 +274,7 @@ public final class ClusterUseCases {
      *
      * @throws HedgerowException WRONG_STATE if the members that run would be no majority
      */
-    public Members remove(Principal principal, String node) {
+    public Cluster remove(Principal principal, String node) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "remove nodes");
         List<ClusterMember> left = cluster().remove(new InstanceId(node));
         fleet.retire(new InstanceId(node));
@@ -251,44 +282,61 @@ public final class ClusterUseCases {
         return shown(left);
     }
 
-    /**
-     * A volume and its usage.
-     *
-     * @param graphs the number of graphs on it with subgraphs
-     * @param slots the maximum number of graphs of its cell
-     * @param space of its disk, as last reported
-     */
-    public record VolumeUsage(Volume volume, int graphs, int slots, Optional<VolumeSpace> space) {}
-
-    /** The volume and its usage. */
-    public VolumeUsage filled(Principal principal, Volume volume) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
-        int graphs = volume.instance().isPresent() ? Math.toIntExact(core.graphs().count()) : 0;
-        int slots = core.cells().link().topology().tier().slots();
-        return new VolumeUsage(volume, graphs, slots, fleet.space(volume.id()));
-    }
-
-    public Page<Instance> instances(Principal principal, Page.Request page) {
+    public Instance.Page instances(Principal principal, PageRequest page) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
-        return fleet.instances(page);
+        var found = fleet.instances(new Page.Request(page.limit(), page.after()));
+        return new Instance.Page(
+                found.items().stream().map(each -> instance(principal, each)).toList(),
+                found.next());
     }
 
-    public Page<Volume> volumes(Principal principal, Page.Request page) {
+    private Instance instance(Principal principal, dev.hedgerow.fleet.Instance instance) {
+        var spec = instance.spec();
+        var capacity = spec.capacity();
+        return new Instance(
+                instance.id().value(),
+                ResponseFormats.word(instance.state()),
+                spec.address(),
+                spec.zone(),
+                spec.tier(),
+                Optional.of(
+                        new Instance.Capacity(
+                                capacity.graphs(), capacity.bytes(), capacity.memoryBytes())),
+                Optional.of(ResponseFormats.time(instance.beat())),
+                instance.epoch(),
+                fleet.volumesOf(instance.id()).stream().map(each -> each.id().value()).toList(),
+                lastOperation(principal, "instance", instance.id().value()));
+    }
+
+    public Volume.Page volumes(Principal principal, PageRequest page) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
-        return fleet.volumes(page);
+        var found = fleet.volumes(new Page.Request(page.limit(), page.after()));
+        return new Volume.Page(
+                found.items().stream().map(each -> volume(principal, each)).toList(), found.next());
     }
 
-    /** The live volumes of an instance. */
-    public List<Volume> volumesOf(Principal principal, InstanceId instance) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
-        return fleet.volumesOf(instance);
+    private Volume volume(Principal principal, dev.hedgerow.fleet.Volume volume) {
+        Optional<VolumeSpace> space = fleet.space(volume.id());
+        return new Volume(
+                space.map(VolumeSpace::bytes),
+                space.map(each -> each.bytes() - each.freeBytes()),
+                volume.id().value(),
+                ResponseFormats.word(volume.state()),
+                volume.spec().zone(),
+                volume.spec().tier(),
+                volume.instance().isPresent() ? Math.toIntExact(core.graphs().count()) : 0,
+                core.cells().link().topology().tier().slots(),
+                volume.instance().map(InstanceId::value),
+                volume.epoch(),
+                lastOperation(principal, "volume", volume.id().value()));
     }
 
-    public Optional<Operation> lastOperation(Principal principal, Target target) {
+    public Optional<Operation> lastOperation(Principal principal, String kind, String id) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
         return core.operations()
-                .latest(target)
-                .filter(each -> each.origin().tenant().equals(principal.tenant()));
+                .latest(Target.shared(kind, id))
+                .filter(each -> each.origin().tenant().equals(principal.tenant()))
+                .map(OperationViews::withoutSteps);
     }
 
     /** The operations of the provider, for the runner. */

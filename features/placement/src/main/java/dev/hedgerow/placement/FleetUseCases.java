@@ -1,7 +1,7 @@
 package dev.hedgerow.placement;
 
+import dev.hedgerow.api.Cell;
 import dev.hedgerow.cells.Balancer;
-import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellRegistry;
 import dev.hedgerow.cells.CellStatus;
 import dev.hedgerow.cells.Cells;
@@ -13,11 +13,13 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
@@ -63,23 +65,35 @@ final class FleetUseCases {
         return types;
     }
 
-    /**
-     * @param token for its first node, only in the response that creates the cell
-     */
-    public record CellDetails(
-            CellStatus status, Optional<Operation> last, Optional<String> token) {}
-
-    public List<CellDetails> cells(Principal principal) {
+    public List<Cell> cells(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list cells");
         return read(cells.registry()::statuses).stream()
-                .map(status -> details(status, Optional.empty()))
+                .map(status -> view(status, Optional.empty()))
                 .toList();
     }
 
-    private CellDetails details(CellStatus status, Optional<String> token) {
-        return new CellDetails(
-                status,
-                core.operations().latest(Target.shared("cell", status.cell().name())),
+    private Cell view(CellStatus status, Optional<String> token) {
+        var load = status.report().load();
+        return new Cell(
+                status.cell().name(),
+                status.cell().number(),
+                ResponseFormats.word(status.cell().state()),
+                status.isSilent(),
+                status.tier().name(),
+                status.report().members().stream()
+                        .map(each ->
+                                new Cell.Member(
+                                        each.instance(), each.url(), each.zone(), each.volumes()))
+                        .toList(),
+                status.graphs(),
+                status.tier().slots(),
+                load.stored(),
+                load.free(),
+                load.queryMemory(),
+                status.heard().map(ResponseFormats::time),
+                core.operations()
+                        .latest(Target.shared("cell", status.cell().name()))
+                        .map(OperationViews::withoutSteps),
                 token);
     }
 
@@ -93,8 +107,7 @@ final class FleetUseCases {
      * Adds a cell, and returns the token for its first node. A repeated request with the same key
      * gets no token.
      */
-    public CellDetails createCell(
-            Principal principal, String name, String tier, Optional<String> key) {
+    public Cell createCell(Principal principal, String name, String tier, Optional<String> key) {
         var token = new AtomicReference<Optional<String>>(Optional.empty());
         var result =
                 change(
@@ -102,17 +115,16 @@ final class FleetUseCases {
                         key,
                         "create the cell %s of the tier %s".formatted(name, tier),
                         tx -> {
-                            Cell cell = cells.registry().create(tx, name, tier);
+                            var cell = cells.registry().create(tx, name, tier);
                             token.set(Optional.of(cells.membership().invite(tx, cell)));
                             return cell.number();
                         });
         maintainer.schedule();
-        return details(result, result.replayed() ? Optional.empty() : token.get());
+        return view(result, result.replayed() ? Optional.empty() : token.get());
     }
 
-    public CellDetails cordon(
-            Principal principal, String name, boolean isCordoned, Optional<String> key) {
-        return details(
+    public Cell cordon(Principal principal, String name, boolean isCordoned, Optional<String> key) {
+        return view(
                 change(
                         principal,
                         key,
@@ -126,8 +138,7 @@ final class FleetUseCases {
      *
      * @param isLost gives up the graphs of a silent cell
      */
-    public CellDetails removeCell(
-            Principal principal, String name, boolean isLost, Optional<String> key) {
+    public Cell removeCell(Principal principal, String name, boolean isLost, Optional<String> key) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the fleet");
         boolean hasGraphs =
                 isLost && once.previousResult(principal, key, "remove the cell " + name).isEmpty();
@@ -145,12 +156,11 @@ final class FleetUseCases {
                         "remove the cell " + name,
                         tx -> cells.registry().remove(tx, name).number());
         announce();
-        return details(result, Optional.empty());
+        return view(result, Optional.empty());
     }
 
-    private CellDetails details(
-            IdempotentExecutor.IdempotentResult result, Optional<String> token) {
-        return details(
+    private Cell view(IdempotentExecutor.IdempotentResult result, Optional<String> token) {
+        return view(
                 read((Reader now) ->
                         cells.registry()
                                 .status(
@@ -257,39 +267,45 @@ final class FleetUseCases {
         return cells.directory().explain(principal.tenant(), name, wanted);
     }
 
-    /** A placement with its cell, and with the name of its destination. */
-    public record PlacementDetails(
-            Placement placement, CellStatus cell, Optional<String> destination) {}
-
     /** Runs in the control cell. */
-    public PlacementDetails locate(Principal principal, String graph) {
-        return details(core.locator().placement(principal, graph));
+    public Cell.Placement locate(Principal principal, String graph) {
+        return view(core.locator().placement(principal, graph));
     }
 
     /** The first graphs that are moving, of all tenants. */
-    public List<PlacementDetails> moving(Principal principal) {
+    public List<Cell.Placement> moving(Principal principal) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list moves");
-        return read(now -> cells.placements().moving(now).limit(PAGE).map(this::details).toList());
+        return read(now -> cells.placements().moving(now).limit(PAGE).map(this::view).toList());
     }
 
-    private PlacementDetails details(Placement row) {
+    private Cell.Placement view(Placement row) {
         CellRegistry registry = cells.registry();
-        return read(now ->
-                new PlacementDetails(
-                        row,
-                        registry.status(now, registry.require(now, row.cell())),
-                        row.destination().map(cell -> registry.require(now, cell).name())));
+        try (var now = core.store().snapshot()) {
+            CellStatus status = registry.status(now, registry.require(now, row.cell()));
+            return new Cell.Placement(
+                    row.graph().value(),
+                    row.name(),
+                    row.actor(),
+                    row.tenant(),
+                    status.cell().name(),
+                    status.tier().name(),
+                    row.parent().map(GraphId::value),
+                    ResponseFormats.word(row.state()),
+                    row.destination().map(cell -> registry.require(now, cell).name()),
+                    row.epoch(),
+                    status.report().members().stream().map(member -> member.url()).toList());
+        }
     }
 
     /** The graphs of all tenants in a cell, with the deleted ones, ordered by id. */
-    public List<PlacementDetails> graphsIn(
+    public List<Cell.Placement> graphsIn(
             Principal principal, String cell, String after, int limit) {
         authorizer.checkOperator(principal, AccessLevel.READ, "list the graphs of a cell");
         return read(now ->
                 cells.placements()
                         .in(now, cells.registry().require(now, cell).number(), after)
                         .limit(limit)
-                        .map(this::details)
+                        .map(this::view)
                         .toList());
     }
 }

@@ -7,7 +7,6 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.OperationViews;
 import dev.hedgerow.kernel.OperationId;
 import java.util.List;
 
@@ -32,7 +31,7 @@ final class MoveRoutes {
 
     private Operation move(Call call, Graph.Move body) {
         OperationId move = moves.move(call.principal(), body.graph(), body.to(), call.key());
-        return OperationViews.seen(operations.show(call.principal(), move));
+        return operations.show(call.principal(), move);
     }
 
     private Graph.MovePlan plan(Call call, Graph.Move body) {

@@ -9,7 +9,6 @@ import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.OperationViews;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.VolumeId;
@@ -17,7 +16,6 @@ import dev.hedgerow.machines.Disk;
 import dev.hedgerow.machines.Inventory;
 import dev.hedgerow.machines.Machine;
 import dev.hedgerow.machines.Machines.Change;
-import dev.hedgerow.operations.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,7 +55,7 @@ final class ProviderRoutes {
                 machine.zone(),
                 all.state(machine),
                 all.disksOf(machine.id()).stream().map(each -> each.id().value()).toList(),
-                last(principal, "instance", machine.id().value()));
+                cluster.lastOperation(principal, "instance", machine.id().value()));
     }
 
     private Volume.Disk view(Principal principal, Inventory all, Disk disk) {
@@ -80,17 +78,12 @@ final class ProviderRoutes {
                 disk.holder().map(InstanceId::value),
                 all.cellOf(disk.id()).map(status -> status.cell().name()),
                 snapshots,
-                last(principal, "volume", disk.id().value()));
-    }
-
-    private Optional<Operation> last(Principal principal, String kind, String id) {
-        return cluster.lastOperation(principal, Target.shared(kind, id))
-                .map(OperationViews::withoutSteps);
+                cluster.lastOperation(principal, "volume", disk.id().value()));
     }
 
     private Operation start(Call call, Volume.ProviderTask body) {
         OperationId id = cluster.start(call.principal(), change(body), call.key());
-        return OperationViews.seen(operations.show(call.principal(), id));
+        return operations.show(call.principal(), id);
     }
 
     private static Change change(Volume.ProviderTask task) {

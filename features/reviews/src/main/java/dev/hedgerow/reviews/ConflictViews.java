@@ -1,12 +1,20 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.rest.RowViews;
+import dev.hedgerow.core.RowViews;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Values;
@@ -14,7 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Converts conflicts of merges to records of the API. */
+/** Converts the outcomes and conflicts of merges to records of the API. */
 final class ConflictViews {
     private ConflictViews() {}
 
@@ -57,5 +65,64 @@ final class ConflictViews {
                     tagged.get("");
             default -> Values.toJson(value, false);
         };
+    }
+
+    static WriteResult written(Graph open, String into, MergeOutcome outcome) {
+        String graph = open.entry().name();
+        return switch (outcome) {
+            case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed) ->
+                    written(graph, into, commit, counts, replayed);
+            case MergeOutcome.UpToDate(CommitTimestamp head) ->
+                    written(graph, into, head, Counts.NONE, false);
+            case MergeOutcome.Conflicts conflicts -> throw refused(conflicts);
+            case MergeOutcome.Rejected(var violations, long total) ->
+                    throw HedgerowException.refused(
+                            Failure.ROWS_INVALID,
+                            "The merged rows would break %s; nothing was merged"
+                                    .formatted(total == 1 ? "a rule" : total + " rules"),
+                            violations);
+            case MergeOutcome.HeadMoved(String branch, CommitTimestamp head) ->
+                    throw moved(branch, head);
+        };
+    }
+
+    private static HedgerowException refused(MergeOutcome.Conflicts conflicts) {
+        int listed = conflicts.conflicts().size();
+        return HedgerowException.of(
+                Failure.MERGE_CONFLICT,
+                "%d %s%s; nothing was merged, each needs a resolution%s%s"
+                        .formatted(
+                                conflicts.total(),
+                                conflicts.total() == 1 ? "conflict" : "conflicts",
+                                listed < conflicts.total()
+                                        ? ", the first %d listed".formatted(listed)
+                                        : "",
+                                listed < conflicts.total() ? ", or a policy for all" : "",
+                                conflicts.conflicts().stream()
+                                                .map(MergeConflict::kind)
+                                                .anyMatch(kind ->
+                                                        kind == MergeConflict.Kind.DUPLICATE
+                                                                || kind
+                                                                        == MergeConflict.Kind
+                                                                                .ID_COLLISION)
+                                        ? "; no policy resolves a duplicate or an id collision: see its problem"
+                                        : ""),
+                Map.of(
+                        "conflicts",
+                        conflicts.conflicts().stream().map(ConflictViews::conflict).toList()));
+    }
+
+    private static WriteResult written(
+            String graph, String branch, CommitTimestamp commit, Counts counts, boolean replayed) {
+        return WriteResult.committed(
+                graph, branch, commit.toString(), GraphViews.counts(counts), replayed);
+    }
+
+    /** The failure of a request that expects another head of a branch. */
+    static HedgerowException moved(String branch, CommitTimestamp head) {
+        return HedgerowException.of(
+                Failure.PRECONDITION_FAILED,
+                "The head of the branch %s is now %s; preview the merge again"
+                        .formatted(branch, head));
     }
 }

@@ -1,5 +1,7 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Operation;
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.GraphUseCases;
@@ -15,7 +17,6 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.operations.Status;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class ImportLoad {
      *
      * @param review the id of the review; empty for a new graph, and if no row differs
      */
-    public record Loaded(RowUseCases.NamedResult written, Optional<String> review) {}
+    public record Loaded(WriteResult written, Optional<String> review) {}
 
     /** The use cases through which an import reads and changes a graph. */
     public record Target(
@@ -127,8 +128,8 @@ final class ImportLoad {
 
     private Loaded propose(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
         migrate(proposal, branch, progress);
-        RowUseCases.NamedResult written = load(proposal, branch, progress);
-        if (written.outcome().counts().byType().isEmpty()) {
+        WriteResult written = load(proposal, branch, progress);
+        if (written.counts().isEmpty()) {
             delete(branch);
             return new Loaded(written, Optional.empty());
         }
@@ -140,7 +141,6 @@ final class ImportLoad {
                 Optional.of(
                         target.reviews()
                                 .open(principal, request.graph(), review, Optional.empty())
-                                .review()
                                 .id()));
     }
 
@@ -163,14 +163,14 @@ final class ImportLoad {
         }
         OperationId id = operation.get();
         try (Store.Watch watch = target.operations().watch(principal, id)) {
-            Status status = status(id);
-            while (!(status instanceof Status.Ended)) {
+            Operation change = target.operations().show(principal, id);
+            while (!change.ended()) {
                 folder.checkOpen();
                 progress.accept(0);
                 var _ = watch.await(CHECK);
-                status = status(id);
+                change = target.operations().show(principal, id);
             }
-            if (!(status instanceof Status.Succeeded)) {
+            if (!change.succeeded()) {
                 throw HedgerowException.of(
                         Failure.SCHEMA_INVALID,
                         "The schema of %s could not be changed: see the operation %s"
@@ -179,11 +179,7 @@ final class ImportLoad {
         }
     }
 
-    private Status status(OperationId id) {
-        return target.operations().show(principal, id).operation().status();
-    }
-
-    private RowUseCases.NamedResult load(
+    private WriteResult load(
             ImportFolder.Converted proposal, String branch, LongConsumer progress) {
         List<RowSource> sources = new ArrayList<>();
         try {

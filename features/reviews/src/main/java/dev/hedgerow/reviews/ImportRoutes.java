@@ -17,7 +17,6 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.RowViews;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.ImportOptions;
@@ -255,7 +254,7 @@ final class ImportRoutes {
                                             }));
                     ImportLoad.Loaded loaded =
                             body.create().orElse(false) ? load.create() : load.update();
-                    return new LoadedImport(RowViews.written(loaded.written()), loaded.review());
+                    return new LoadedImport(loaded.written(), loaded.review());
                 });
     }
 

@@ -13,24 +13,18 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.rest.GraphViews;
-import dev.hedgerow.core.rest.RowRoutes;
-import dev.hedgerow.core.rest.RowViews;
-import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeConflict;
-import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Source;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.SchemaStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,14 +74,13 @@ final class MergeRoutes {
     private WriteResult unify(Call call, UnifyDuplicatesRequest request) {
         History.Unify body = request.body();
 
-        return RowViews.written(
-                rows.unify(
-                        call.principal(),
-                        request.graph(),
-                        body.from(),
-                        Parameters.branch(body.into()),
-                        body.message(),
-                        call.key()));
+        return rows.unify(
+                call.principal(),
+                request.graph(),
+                body.from(),
+                Parameters.branch(body.into()),
+                body.message(),
+                call.key());
     }
 
     private History.MergePreview previewPick(Call call, PreviewPickRequest request, Source source) {
@@ -127,9 +120,12 @@ final class MergeRoutes {
                 preview.from().toString(),
                 preview.into().toString(),
                 GraphViews.counts(preview.counts()),
-                RowRoutes.changes(
-                        rows, principal, graph, preview.changes(), preview.from(), preview.into()),
-                namedPreview.schema(),
+                rows.captioned(
+                        principal,
+                        graph,
+                        preview.changes(),
+                        List.of(preview.from(), preview.into())),
+                preview.schemaSteps().stream().map(SchemaStep::toString).toList(),
                 conflicts.stream().map(ConflictViews::conflict).toList(),
                 preview.inConflict(),
                 preview.violations(),
@@ -177,58 +173,7 @@ final class MergeRoutes {
                         heads(body.ifFrom(), body.ifHead()),
                         body.message().orElse(""),
                         call.key());
-        return Progress.written(
-                call, progress -> written(merges.merge(principal, graph, merge, progress), into));
-    }
-
-    static WriteResult written(MergeUseCases.Merged merged, String into) {
-        return switch (merged.outcome()) {
-            case MergeOutcome.Merged(CommitTimestamp commit, Counts counts, boolean replayed) ->
-                    written(merged.graph(), into, commit, counts, replayed);
-            case MergeOutcome.UpToDate(CommitTimestamp head) ->
-                    written(merged.graph(), into, head, Counts.NONE, false);
-            case MergeOutcome.Conflicts conflicts -> throw refused(conflicts);
-            case MergeOutcome.Rejected(var violations, long total) ->
-                    throw HedgerowException.refused(
-                            Failure.ROWS_INVALID,
-                            "The merged rows would break %s; nothing was merged"
-                                    .formatted(total == 1 ? "a rule" : total + " rules"),
-                            violations);
-            case MergeOutcome.HeadMoved(String branch, CommitTimestamp head) ->
-                    throw MergeUseCases.moved(branch, head);
-        };
-    }
-
-    private static HedgerowException refused(MergeOutcome.Conflicts conflicts) {
-        int listed = conflicts.conflicts().size();
-        return HedgerowException.of(
-                Failure.MERGE_CONFLICT,
-                "%d %s%s; nothing was merged, each needs a resolution%s%s"
-                        .formatted(
-                                conflicts.total(),
-                                conflicts.total() == 1 ? "conflict" : "conflicts",
-                                listed < conflicts.total()
-                                        ? ", the first %d listed".formatted(listed)
-                                        : "",
-                                listed < conflicts.total() ? ", or a policy for all" : "",
-                                conflicts.conflicts().stream()
-                                                .map(MergeConflict::kind)
-                                                .anyMatch(kind ->
-                                                        kind == MergeConflict.Kind.DUPLICATE
-                                                                || kind
-                                                                        == MergeConflict.Kind
-                                                                                .ID_COLLISION)
-                                        ? "; no policy resolves a duplicate or an id collision: see its problem"
-                                        : ""),
-                Map.of(
-                        "conflicts",
-                        conflicts.conflicts().stream().map(ConflictViews::conflict).toList()));
-    }
-
-    private static WriteResult written(
-            String graph, String branch, CommitTimestamp commit, Counts counts, boolean replayed) {
-        return WriteResult.committed(
-                graph, branch, commit.toString(), GraphViews.counts(counts), replayed);
+        return Progress.written(call, progress -> merges.merge(principal, graph, merge, progress));
     }
 
     private static Optional<MergeRequest.Resolution> policy(String word) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.BranchUseCases;
@@ -122,15 +123,8 @@ final class MergeUseCases {
         }
     }
 
-    /** The result of the merge, with the name of the graph. */
-    public record Merged(String graph, MergeOutcome outcome) {}
-
     /** The preview of a merge, with the name of the graph. */
-    public record NamedPreview(String graph, MergePreview preview, List<String> schema) {
-        public NamedPreview {
-            schema = List.copyOf(schema);
-        }
-    }
+    public record NamedPreview(String graph, MergePreview preview) {}
 
     /**
      * A request to preview a merge without resolutions.
@@ -157,25 +151,14 @@ final class MergeUseCases {
                                 () -> open.previewMerge(request, requested.listing()));
         checkHead(requested.into(), preview.into(), requested.ifHeads().into());
         checkHead(requested.from(), preview.from(), requested.ifHeads().from());
-        return new NamedPreview(
-                open.entry().name(),
-                preview,
-                preview.schemaSteps().stream().map(SchemaStep::toString).toList());
+        return new NamedPreview(open.entry().name(), preview);
     }
 
     private static void checkHead(
             String branch, CommitTimestamp head, Optional<CommitTimestamp> requested) {
         if (requested.isPresent() && !requested.get().equals(head)) {
-            throw moved(branch, head);
+            throw ConflictViews.moved(branch, head);
         }
-    }
-
-    /** The failure of a request that expects another head of a branch. */
-    public static HedgerowException moved(String branch, CommitTimestamp head) {
-        return HedgerowException.of(
-                Failure.PRECONDITION_FAILED,
-                "The head of the branch %s is now %s; preview the merge again"
-                        .formatted(branch, head));
     }
 
     /**
@@ -183,7 +166,7 @@ final class MergeUseCases {
      *
      * @param progress an exception from it ends a large merge, and nothing is written
      */
-    public Merged merge(
+    public WriteResult merge(
             Principal principal, String graph, Merge merge, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
         var request =
@@ -199,12 +182,14 @@ final class MergeUseCases {
                         idempotency(principal, merge.key()));
         Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
-            return new Merged(open.entry().name(), merge(principal, open, request, progress));
+            return ConflictViews.written(
+                    open, request.into(), merge(principal, open, request, progress));
         }
         String remedy = "merge the review %s with a reason".formatted(review.get().id());
         var gate = new Gate(review.get(), "", remedy, _ -> {});
-        return new Merged(
-                open.entry().name(),
+        return ConflictViews.written(
+                open,
+                request.into(),
                 replayed(principal, open, review.get(), request)
                         .orElseGet(() -> checked(principal, open, request, gate, progress)));
     }
@@ -246,7 +231,7 @@ final class MergeUseCases {
      *     reason without the right to administer; WRONG_STATE if the review has ended;
      *     PRECONDITION_FAILED
      */
-    public Merged merge(
+    public WriteResult merge(
             Principal principal,
             String graph,
             String id,
@@ -271,7 +256,7 @@ final class MergeUseCases {
                         idempotency(principal, requested.key()));
         Optional<MergeOutcome> earlier = replayed(principal, open, review, request);
         if (earlier.isPresent()) {
-            return new Merged(open.entry().name(), earlier.get());
+            return ConflictViews.written(open, request.into(), earlier.get());
         }
         var _ = ReviewUseCases.requireOpen(review);
         CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
@@ -288,7 +273,8 @@ final class MergeUseCases {
                     }
                 };
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
-        return new Merged(open.entry().name(), checked(principal, open, request, gate, progress));
+        return ConflictViews.written(
+                open, request.into(), checked(principal, open, request, gate, progress));
     }
 
     /** The merge that an earlier request with the same idempotency key has made. */
@@ -400,7 +386,7 @@ final class MergeUseCases {
      *
      * @throws HedgerowException WRONG_STATE if the review has no merge; HISTORY_GONE
      */
-    public ReviewUseCases.ReviewDetails undo(
+    public dev.hedgerow.api.Review undo(
             Principal principal, String graph, String id, Optional<String> key) {
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, "undo a merge", graph);
         Review review = reviews.find(open, id);

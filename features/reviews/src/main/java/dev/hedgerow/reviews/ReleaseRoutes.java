@@ -14,13 +14,10 @@ import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.rest.OperationViews;
-import dev.hedgerow.core.rest.QueryViews;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.reviews.ReleaseUseCases.ReleaseAction;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 
 /** Routes for releases, and for reading a graph into memory. */
 final class ReleaseRoutes {
@@ -41,7 +38,7 @@ final class ReleaseRoutes {
 
     private Release show(Call call, ShowReleaseRequest request) {
         String branch = Parameters.branch(Parameters.nonEmpty(request.branch()));
-        return status(releases.release(call.principal(), request.graph(), branch));
+        return releases.release(call.principal(), request.graph(), branch);
     }
 
     private Release change(Call call, ChangeReleaseRequest request) {
@@ -54,36 +51,18 @@ final class ReleaseRoutes {
                                 Call.invalid(
                                         "'action' is promote, rollback or follow, not '%s'"
                                                 .formatted(body.action())));
-        return status(
-                releases.change(
-                        call.principal(),
-                        request.graph(),
-                        Parameters.branch(body.branch()),
-                        action,
-                        body.commit().map(GraphUseCases::commit),
-                        new ReleaseUseCases.Options(
-                                call.key(), LockRoutes.token(request.lockToken()), body.reason())));
+        return releases.change(
+                call.principal(),
+                request.graph(),
+                Parameters.branch(body.branch()),
+                action,
+                body.commit().map(GraphUseCases::commit),
+                new ReleaseUseCases.Options(
+                        call.key(), LockRoutes.token(request.lockToken()), body.reason()));
     }
 
     private Operation warm(Call call, OfGraph request) {
         OperationId operation = releases.warm(call.principal(), request.graph(), call.key());
-        return OperationViews.seen(operations.show(call.principal(), operation));
-    }
-
-    private static Release status(ReleaseUseCases.ReleaseStatus status) {
-        return new Release(
-                status.graph(),
-                status.branch(),
-                QueryViews.freshness(status.freshness()),
-                status.release().map(ReleaseRoutes::pinned));
-    }
-
-    private static Release.Pinned pinned(dev.hedgerow.query.Release release) {
-        return new Release.Pinned(
-                release.commit().toString(),
-                release.actor(),
-                ResponseFormats.time(release.since()),
-                release.previous().map(version -> version.commit().toString()),
-                Optional.of(release.version().reason()).filter(reason -> !reason.isEmpty()));
+        return operations.show(call.principal(), operation);
     }
 }

@@ -1,10 +1,13 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Release;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -13,12 +16,11 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Origin;
-import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.LockClaim;
 import dev.hedgerow.query.LockView;
 import dev.hedgerow.query.MaterializationLocks;
 import dev.hedgerow.query.Queries;
-import dev.hedgerow.query.Release;
+import dev.hedgerow.query.Release.Version;
 import dev.hedgerow.query.Releases;
 import java.time.Duration;
 import java.util.Locale;
@@ -44,10 +46,6 @@ final class ReleaseUseCases {
         this.queries = core.queries();
         this.core = core;
     }
-
-    /** What readers of a branch see. */
-    public record ReleaseStatus(
-            String graph, String branch, Freshness freshness, Optional<Release> release) {}
 
     /** The materialization lock of a graph; empty when it is free. */
     public Optional<LockView> lock(Principal principal, String graph) {
@@ -84,17 +82,26 @@ final class ReleaseUseCases {
         }
     }
 
-    public ReleaseStatus release(Principal principal, String graph, String branch) {
+    public Release release(Principal principal, String graph, String branch) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read releases", graph);
         return status(open, branch);
     }
 
-    private ReleaseStatus status(Graph graph, String branch) {
-        return new ReleaseStatus(
+    private Release status(Graph graph, String branch) {
+        return new Release(
                 graph.entry().name(),
                 branch,
-                queries.freshness(graph, branch),
-                queries.releases().find(graph, branch));
+                GraphViews.freshness(queries.freshness(graph, branch)),
+                queries.releases().find(graph, branch).map(ReleaseUseCases::pinned));
+    }
+
+    private static Release.Pinned pinned(dev.hedgerow.query.Release release) {
+        return new Release.Pinned(
+                release.commit().toString(),
+                release.actor(),
+                ResponseFormats.time(release.since()),
+                release.previous().map(version -> version.commit().toString()),
+                Optional.of(release.version().reason()).filter(reason -> !reason.isEmpty()));
     }
 
     /** Reads the newest commit of main into memory, as an operation. */
@@ -133,7 +140,7 @@ final class ReleaseUseCases {
      * @throws HedgerowException CHECK_FAILED; FORBIDDEN for a protected branch or a reason without
      *     the right to administer
      */
-    public ReleaseStatus change(
+    public Release change(
             Principal principal,
             String graph,
             String branch,
@@ -208,7 +215,7 @@ final class ReleaseUseCases {
         Releases releases = queries.releases();
         String actor = principal.actor();
         String branch = change.branch();
-        Optional<Release.Version> version =
+        Optional<Version> version =
                 change.action() == ReleaseAction.PROMOTE
                         ? Optional.of(
                                 promotions.checked(

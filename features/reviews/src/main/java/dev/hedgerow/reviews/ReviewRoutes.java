@@ -18,12 +18,12 @@ import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.rest.GraphViews;
 import dev.hedgerow.core.rest.RowRoutes;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
@@ -65,17 +65,12 @@ final class ReviewRoutes {
     }
 
     private Review.Reviews list(Call call, ListReviewsRequest request) {
-        var page =
-                reviews.list(
-                        call.principal(),
-                        request.graph(),
-                        request.state().map(ReviewRoutes::state),
-                        request.page().after(),
-                        request.page().limit());
-        return new Review.Reviews(
-                page.graph(),
-                page.reviews().stream().map(ReviewViews::review).toList(),
-                page.next());
+        return reviews.list(
+                call.principal(),
+                request.graph(),
+                request.state().map(ReviewRoutes::state),
+                request.page().after(),
+                request.page().limit());
     }
 
     private static State state(String word) {
@@ -96,12 +91,11 @@ final class ReviewRoutes {
                         Parameters.branch(body.into()),
                         body.title(),
                         body.message().orElse(""));
-        var review = reviews.open(call.principal(), request.graph(), wanted, call.key());
-        return ReviewViews.review(review);
+        return reviews.open(call.principal(), request.graph(), wanted, call.key());
     }
 
     private Review get(Call call, OfReview request) {
-        return ReviewViews.review(reviews.get(call.principal(), request.graph(), request.review()));
+        return reviews.get(call.principal(), request.graph(), request.review());
     }
 
     /** The changes as the difference between the target branch and the result of the merge. */
@@ -113,33 +107,25 @@ final class ReviewRoutes {
                         request.review(),
                         RowRoutes.selection(request.selection()));
         MergePreview preview = page.preview();
+        var views = List.of(preview.from(), preview.into());
         return new History.Diff(
                 page.graph(),
                 preview.into().toString(),
                 preview.from().toString(),
                 GraphViews.counts(preview.counts()),
                 true,
-                RowRoutes.changes(
-                        rows,
-                        call.principal(),
-                        request.graph(),
-                        preview.changes(),
-                        preview.from(),
-                        preview.into()),
+                rows.captioned(call.principal(), request.graph(), preview.changes(), views),
                 preview.next().isPresent(),
                 preview.next());
     }
 
     private Review.Conflicts conflicts(Call call, ListReviewConflictsRequest request) {
-        int limit = request.page().limit();
-        return ReviewViews.conflicts(
-                reviews.conflicts(
-                        call.principal(),
-                        request.graph(),
-                        request.review(),
-                        request.page().after(),
-                        limit),
-                limit);
+        return reviews.conflicts(
+                call.principal(),
+                request.graph(),
+                request.review(),
+                request.page().after(),
+                request.page().limit());
     }
 
     private Review decide(Call call, DecideReviewRequest request) {
@@ -148,13 +134,8 @@ final class ReviewRoutes {
                         .map(each ->
                                 new DecisionRequest(each.conflict(), each.digest(), choice(each)))
                         .toList();
-        return ReviewViews.review(
-                reviews.decide(
-                        call.principal(),
-                        request.graph(),
-                        request.review(),
-                        decisions,
-                        call.key()));
+        return reviews.decide(
+                call.principal(), request.graph(), request.review(), decisions, call.key());
     }
 
     private static Optional<Resolution.Choice> choice(DecideConflict decision) {
@@ -164,13 +145,12 @@ final class ReviewRoutes {
     }
 
     private Review giveBack(Call call, ReturnReviewRequest request) {
-        return ReviewViews.review(
-                reviews.giveBack(
-                        call.principal(),
-                        request.graph(),
-                        request.review(),
-                        request.body().message(),
-                        call.key()));
+        return reviews.giveBack(
+                call.principal(),
+                request.graph(),
+                request.review(),
+                request.body().message(),
+                call.key());
     }
 
     private Reply merge(Call call, MergeReviewRequest request) {
@@ -183,32 +163,24 @@ final class ReviewRoutes {
                         body.reason(),
                         call.key());
         String graph = request.graph();
-        String into = reviews.get(call.principal(), graph, request.review()).review().into();
+        // a review that the caller cannot see is refused before the reply begins
+        var _ = reviews.get(call.principal(), graph, request.review());
         return Progress.written(
                 call,
                 progress ->
-                        MergeRoutes.written(
-                                merges.merge(
-                                        call.principal(),
-                                        graph,
-                                        request.review(),
-                                        wanted,
-                                        progress),
-                                into));
+                        merges.merge(call.principal(), graph, request.review(), wanted, progress));
     }
 
     private Review undo(Call call, OfReview request) {
-        return ReviewViews.review(
-                merges.undo(call.principal(), request.graph(), request.review(), call.key()));
+        return merges.undo(call.principal(), request.graph(), request.review(), call.key());
     }
 
     private Review close(Call call, CloseReviewRequest request) {
-        return ReviewViews.review(
-                reviews.close(
-                        call.principal(),
-                        request.graph(),
-                        request.review(),
-                        request.body().flatMap(CloseReview::reason).orElse(""),
-                        call.key()));
+        return reviews.close(
+                call.principal(),
+                request.graph(),
+                request.review(),
+                request.body().flatMap(CloseReview::reason).orElse(""),
+                call.key());
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review.Conflicts;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
@@ -127,31 +128,6 @@ public final class ReviewUseCases {
     }
 
     /**
-     * A review with the name of its graph.
-     *
-     * @param effect empty if the review has ended, or there was no time
-     * @param decisions the digest of the decisions that the effect includes
-     * @param objection why the protection of the target branch does not let the caller merge
-     */
-    public record ReviewDetails(
-            String graph,
-            Review review,
-            Optional<MergeUseCases.Effect> effect,
-            String decisions,
-            Optional<String> objection) {
-        private ReviewDetails(Graph graph, Review review) {
-            this(graph.entry().name(), review, Optional.empty(), "", Optional.empty());
-        }
-    }
-
-    /** Reviews with the position of the next page; empty on the last one. */
-    public record Page(String graph, List<ReviewDetails> reviews, Optional<String> next) {
-        public Page {
-            reviews = List.copyOf(reviews);
-        }
-    }
-
-    /**
      * A decision about a conflict.
      *
      * @param conflict the id of the conflict
@@ -163,10 +139,6 @@ public final class ReviewUseCases {
     /** A decision to store; without a choice, the one before is withdrawn. */
     public record DecisionRequest(
             String conflict, String digest, Optional<Resolution.Choice> choice) {}
-
-    /** A page of what the merge of a review would do, and the decisions of the review. */
-    public record PreviewPage(
-            String graph, MergePreview preview, Map<String, Decision> decisions) {}
 
     /**
      * A request to open a review.
@@ -181,7 +153,7 @@ public final class ReviewUseCases {
      *
      * @throws HedgerowException FORBIDDEN if the caller cannot write to {@code from}
      */
-    public ReviewDetails open(
+    public dev.hedgerow.api.Review open(
             Principal principal, String graph, OpenRequest request, Optional<String> key) {
         Graph open = authorizer.branch(principal, "ask for a merge", graph, request.from());
         if (request.from().equals(request.into())) {
@@ -227,7 +199,7 @@ public final class ReviewUseCases {
      *
      * @param state empty for all
      */
-    public Page list(
+    public dev.hedgerow.api.Review.Reviews list(
             Principal principal,
             String graph,
             Optional<State> state,
@@ -240,36 +212,37 @@ public final class ReviewUseCases {
         }
         var clock = core.environment().clock();
         var deadline = clock.deadline(PAGE);
-        var reviews = new ArrayList<ReviewDetails>();
+        var reviews = new ArrayList<dev.hedgerow.api.Review>();
         for (Review review : found.reviews()) {
             reviews.add(
                     deadline.passed(clock)
-                            ? new ReviewDetails(open, review)
+                            ? ReviewViews.review(open, review, Optional.empty())
                             : details(principal, open, review));
         }
-        return new Page(open.entry().name(), reviews, found.next());
+        return new dev.hedgerow.api.Review.Reviews(open.entry().name(), reviews, found.next());
     }
 
-    public ReviewDetails get(Principal principal, String graph, String id) {
+    public dev.hedgerow.api.Review get(Principal principal, String graph, String id) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
         return details(principal, open, find(open, id));
     }
 
-    private ReviewDetails details(Principal principal, Graph graph, Review review) {
+    private dev.hedgerow.api.Review details(Principal principal, Graph graph, Review review) {
         if (!review.state().isOpen()) {
-            return new ReviewDetails(graph, review);
+            return ReviewViews.review(graph, review, Optional.empty());
         }
         Map<String, Decision> decisions = decisions(graph, review);
-        return ReviewEffects.available(
-                        () -> effects.of(principal, graph, review.id(), merge(review, decisions)))
-                .map(effect ->
-                        new ReviewDetails(
-                                graph.entry().name(),
-                                review,
-                                Optional.of(effect),
+        var effect =
+                ReviewEffects.available(
+                        () -> effects.of(principal, graph, review.id(), merge(review, decisions)));
+        return ReviewViews.review(
+                graph,
+                review,
+                effect.map(each ->
+                        ReviewViews.effect(
+                                each,
                                 ReviewStore.digest(decisions),
-                                MergeRules.objection(principal, graph, review, effect)))
-                .orElseGet(() -> new ReviewDetails(graph, review));
+                                MergeRules.objection(principal, graph, review, each))));
     }
 
     /**
@@ -308,21 +281,22 @@ public final class ReviewUseCases {
     }
 
     /** A page of the conflicts of a review, each with its decision. */
-    public PreviewPage conflicts(
+    public Conflicts conflicts(
             Principal principal, String graph, String id, Optional<String> after, int limit) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
         Review review = requireOpen(find(open, id));
         var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
         var request = MergeRequest.of(review.from(), review.into(), principal.actor());
-        return new PreviewPage(
+        return ReviewViews.conflicts(
                 open.entry().name(),
                 core.engine()
                         .charged(principal.account(), () -> open.previewMerge(request, listing)),
-                decisions(open, review));
+                decisions(open, review),
+                limit);
     }
 
     /** A page of the changes that the merge would make, with the decisions of the review. */
-    public PreviewPage changes(
+    MergeUseCases.NamedPreview changes(
             Principal principal, String graph, String id, Difference.Selection selection) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
         Review review = requireOpen(find(open, id));
@@ -331,7 +305,7 @@ public final class ReviewUseCases {
         var preview =
                 core.engine()
                         .charged(principal.account(), () -> open.previewMerge(request, listing));
-        return new PreviewPage(open.entry().name(), preview, Map.of());
+        return new MergeUseCases.NamedPreview(open.entry().name(), preview);
     }
 
     /**
@@ -339,7 +313,7 @@ public final class ReviewUseCases {
      *
      * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
      */
-    public ReviewDetails decide(
+    public dev.hedgerow.api.Review decide(
             Principal principal,
             String graph,
             String id,
@@ -381,7 +355,7 @@ public final class ReviewUseCases {
      *
      * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
      */
-    public ReviewDetails giveBack(
+    public dev.hedgerow.api.Review giveBack(
             Principal principal, String graph, String id, String message, Optional<String> key) {
         if (message.isBlank()) {
             throw invalid("The message is empty: say what the author should change");
@@ -405,7 +379,7 @@ public final class ReviewUseCases {
      *
      * @param reason for the author; may be empty
      */
-    public ReviewDetails close(
+    public dev.hedgerow.api.Review close(
             Principal principal, String graph, String id, String reason, Optional<String> key) {
         limit("reason", reason, MESSAGE_MAX);
         var end = new End(principal.actor(), now(), Optional.empty(), reason.strip());
@@ -428,7 +402,7 @@ public final class ReviewUseCases {
      * @throws HedgerowException FORBIDDEN if the caller can write neither to the target branch nor,
      *     to close the review, to the other one; WRONG_STATE if the review has ended
      */
-    private ReviewDetails change(
+    private dev.hedgerow.api.Review change(
             Principal principal,
             String graph,
             String id,
@@ -457,7 +431,7 @@ public final class ReviewUseCases {
                     ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
                     return id;
                 });
-        return new ReviewDetails(open, find(open, id));
+        return ReviewViews.review(open, find(open, id), Optional.empty());
     }
 
     /**

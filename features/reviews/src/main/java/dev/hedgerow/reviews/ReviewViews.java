@@ -1,26 +1,30 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.rest.GraphViews;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.reviews.ReviewUseCases.End;
-import dev.hedgerow.reviews.ReviewUseCases.ReviewDetails;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Converts reviews and their conflicts to records of the API. */
 final class ReviewViews {
     private ReviewViews() {}
 
-    public static Review review(ReviewDetails details) {
-        ReviewUseCases.Review review = details.review();
+    /**
+     * @param effect empty if the review has ended, or there was no time
+     */
+    static Review review(
+            Graph graph, ReviewUseCases.Review review, Optional<Review.Effect> effect) {
         return new Review(
                 review.id(),
-                details.graph(),
+                graph.entry().name(),
                 review.from(),
                 review.into(),
                 review.title(),
@@ -35,25 +39,30 @@ final class ReviewViews {
                                         back.actor(),
                                         ResponseFormats.time(back.at()),
                                         back.message())),
-                details.effect().map(effect -> effect(effect, details)),
+                effect,
                 review.end().map(End::actor),
                 review.end().map(end -> ResponseFormats.time(end.at())),
                 review.end().map(End::reason).filter(reason -> !reason.isEmpty()),
                 review.end().flatMap(End::commit).map(CommitTimestamp::toString));
     }
 
-    private static Review.Effect effect(MergeUseCases.Effect effect, ReviewDetails details) {
+    /**
+     * @param decisions the digest of the decisions that the effect includes
+     * @param objection why the protection of the target branch does not let the caller merge
+     */
+    static Review.Effect effect(
+            MergeUseCases.Effect effect, String decisions, Optional<String> objection) {
         return new Review.Effect(
                 effect.from().toString(),
                 effect.into().toString(),
-                details.decisions(),
+                decisions,
                 GraphViews.counts(effect.counts()),
                 effect.conflicts(),
                 effect.violations(),
                 effect.failedChecks(),
                 effect.checksNotRun(),
                 effect.changedChecks(),
-                details.objection(),
+                objection,
                 effect.schema().stream()
                         .map(step ->
                                 new Review.SchemaChange(
@@ -67,14 +76,17 @@ final class ReviewViews {
     /**
      * @param limit of the page
      */
-    public static Review.Conflicts conflicts(ReviewUseCases.PreviewPage page, int limit) {
-        MergePreview preview = page.preview();
+    static Review.Conflicts conflicts(
+            String graph,
+            MergePreview preview,
+            Map<String, ReviewUseCases.Decision> decisions,
+            int limit) {
         List<MergeConflict> conflicts = preview.conflicts();
         return new Review.Conflicts(
-                page.graph(),
+                graph,
                 preview.from().toString(),
                 preview.into().toString(),
-                conflicts.stream().map(each -> conflict(each, page)).toList(),
+                conflicts.stream().map(each -> conflict(each, decisions)).toList(),
                 preview.inConflict(),
                 conflicts.size() == limit
                         ? Optional.of(conflicts.getLast().id())
@@ -82,10 +94,10 @@ final class ReviewViews {
     }
 
     private static Review.ReviewConflict conflict(
-            MergeConflict conflict, ReviewUseCases.PreviewPage page) {
+            MergeConflict conflict, Map<String, ReviewUseCases.Decision> decisions) {
         return new Review.ReviewConflict(
                 ConflictViews.conflict(conflict),
-                Optional.ofNullable(page.decisions().get(conflict.id()))
+                Optional.ofNullable(decisions.get(conflict.id()))
                         .filter(decision -> decision.digest().equals(conflict.digest()))
                         .map(ReviewViews::decision));
     }

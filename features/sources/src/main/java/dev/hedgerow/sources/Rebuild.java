@@ -399,7 +399,6 @@ final class Rebuild {
                                             Optional.of("A snapshot of the source fails a check"),
                                             advice),
                                     Optional.empty())
-                            .review()
                             .id();
             throw HedgerowException.of(
                     Failure.CHECK_FAILED,

@@ -13,7 +13,6 @@ import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.kernel.OperationId;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -45,15 +44,11 @@ final class SourceRoutes {
     private Source.Page list(Call call, ListSourcesRequest request) {
         int limit = request.page().limit();
         List<Source> page =
-                sources
-                        .list(
-                                call.principal(),
-                                Parameters.nonEmpty(request.graph()),
-                                request.page().after(),
-                                limit)
-                        .stream()
-                        .map(each -> view(each, false))
-                        .toList();
+                sources.list(
+                        call.principal(),
+                        Parameters.nonEmpty(request.graph()),
+                        request.page().after(),
+                        limit);
         return new Source.Page(
                 page, page.size() < limit ? Optional.empty() : Optional.of(page.getLast().graph()));
     }
@@ -69,7 +64,7 @@ final class SourceRoutes {
     }
 
     private Source show(Call call, OfGraph request) {
-        return view(sources.show(call.principal(), request.graph()), true);
+        return sources.show(call.principal(), request.graph());
     }
 
     private Source add(Call call, AddSourceRequest request) {
@@ -81,19 +76,13 @@ final class SourceRoutes {
                         Duration.ofMillis(body.limitMs().orElse(Math.max(quiet, LIMIT_MS))),
                         body.allowProtected().orElse(false),
                         body.replace().orElse(false));
-        return view(
-                sources.add(
-                        call.principal(),
-                        request.graph(),
-                        upstream(body.upstream()),
-                        policy,
-                        call.key()),
-                true);
+        return sources.add(
+                call.principal(), request.graph(), upstream(body.upstream()), policy, call.key());
     }
 
     private Source change(Call call, ChangeSourceRequest request) {
         var action = choice("action", request.body().action(), SourceUseCases.Action.values());
-        return view(sources.act(call.principal(), request.graph(), action, call.key()), true);
+        return sources.act(call.principal(), request.graph(), action, call.key());
     }
 
     private Source.Removed remove(Call call, OfGraph request) {
@@ -117,43 +106,5 @@ final class SourceRoutes {
                 body.tables().orElse(List.of()),
                 body.mapping().map(Mappings::parse),
                 body.tenant().map(each -> new Database.Tenant(each.column(), each.value())));
-    }
-
-    private static Source view(SourceUseCases.Status status, boolean withMapping) {
-        SourceUseCases.Upstream upstream = status.upstream();
-        SourceUseCases.Details details = status.details();
-        return new Source(
-                status.graph(),
-                upstream.address(),
-                ResponseFormats.word(upstream.mode().orElseThrow()),
-                ResponseFormats.word(status.state()),
-                status.behind().map(SourceRoutes::view),
-                upstream.tenant().map(each -> new Source.Tenant(each.column(), each.value())),
-                status.policy().quiet().toMillis(),
-                status.policy().limit().toMillis(),
-                status.policy().allowProtected(),
-                status.log()
-                        .map(each ->
-                                new Source.Log(each.slot(), each.position(), each.retainedBytes())),
-                details.fault()
-                        .map(each ->
-                                new Source.Fault(
-                                        ResponseFormats.time(each.time()),
-                                        each.code().code(),
-                                        each.message(),
-                                        each.rows())),
-                details.operation().map(OperationId::value),
-                details.types(),
-                details.notes(),
-                details.skipped(),
-                details.history().stream().map(SourceRoutes::view).toList(),
-                upstream.mapping().filter(_ -> withMapping).map(Mappings::toJson));
-    }
-
-    private static Source.Period view(SourceUseCases.Period period) {
-        return new Source.Period(
-                ResponseFormats.time(period.from()),
-                period.to().map(ResponseFormats::time),
-                period.reason());
     }
 }

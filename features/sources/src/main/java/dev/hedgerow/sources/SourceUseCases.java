@@ -2,7 +2,9 @@ package dev.hedgerow.sources;
 
 import static dev.hedgerow.sources.SourcePlanner.require;
 
+import dev.hedgerow.api.Source;
 import dev.hedgerow.connectors.Database;
+import dev.hedgerow.connectors.Mappings;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.connectors.TableMap;
@@ -13,12 +15,12 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Operation;
@@ -46,7 +48,7 @@ final class SourceUseCases {
     }
 
     /** A source is stale while a snapshot is pending, and behind while its log is late. */
-    public enum State {
+    private enum State {
         FRESH,
         STALE,
         BEHIND,
@@ -111,30 +113,6 @@ final class SourceUseCases {
      */
     public record Period(Instant from, Optional<Instant> to, String reason, boolean isOverdue) {}
 
-    /** Where a followed source is in the log. */
-    public record Log(String slot, Optional<String> position, long retainedBytes) {}
-
-    /** A source as it is now. It has no password. */
-    public record Status(
-            String graph,
-            Upstream upstream,
-            Policy policy,
-            State state,
-            Optional<Period> behind,
-            Optional<Log> log,
-            Details details) {}
-
-    /**
-     * @param operation the latest rebuild or promotion
-     */
-    public record Details(
-            Optional<Fault> fault,
-            Optional<OperationId> operation,
-            List<String> types,
-            List<String> notes,
-            List<String> skipped,
-            List<Period> history) {}
-
     private final Core core;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
@@ -180,7 +158,7 @@ final class SourceUseCases {
      *
      * @throws HedgerowException ALREADY_EXISTS; SCHEMA_INVALID with the problems of the plan
      */
-    public Status add(
+    public Source add(
             Principal principal,
             String graph,
             Upstream upstream,
@@ -232,13 +210,13 @@ final class SourceUseCases {
     /**
      * @throws HedgerowException NOT_FOUND if the graph has no source
      */
-    public Status show(Principal principal, String graph) {
+    public Source show(Principal principal, String graph) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read sources", graph);
-        return context.read(now -> status(now, open.entry()));
+        return context.read(now -> view(now, open.entry(), true));
     }
 
     /** The sources of the caller's graphs, by the name of the graph. */
-    public List<Status> list(
+    public List<Source> list(
             Principal principal, Optional<String> graph, Optional<String> after, int limit) {
         authorizer.check(principal, AccessLevel.READ, "read sources");
         Optional<Set<String>> only =
@@ -259,11 +237,12 @@ final class SourceUseCases {
                                         && each.name().compareTo(after.orElse("")) > 0)
                         .sorted(Comparator.comparing(Graph.CatalogEntry::name))
                         .limit(limit)
-                        .map(each -> status(now, each))
+                        .map(each -> view(now, each, false))
                         .toList());
     }
 
-    private Status status(Reader now, Graph.CatalogEntry graph) {
+    /** A source as it is now. It has no password. */
+    private Source view(Reader now, Graph.CatalogEntry graph, boolean withMapping) {
         String id = graph.id().value();
         SourceStore.Settings settings = SourceStore.require(SourceStore.SETTINGS, now, id);
         SourceStore.Definition definition = SourceStore.require(SourceStore.DEFINITION, now, id);
@@ -272,47 +251,56 @@ final class SourceUseCases {
                         .filter(each -> each > 0)
                         .map(each -> Rebuild.position(settings, each));
         Optional<Period> behind = SourceLag.of(now, id, settings, core.store().time());
-        return new Status(
+        List<Operation> latest =
+                core.operations()
+                        .history(now, RefreshSource.target(id), Page.Request.first(1))
+                        .items();
+        List<Period> history =
+                SourceStore.HISTORY
+                        .find(now, id)
+                        .map(SourceStore.Periods::periods)
+                        .orElse(List.of());
+        return new Source(
                 graph.name(),
-                new Upstream(
-                        settings.address(),
-                        "",
-                        Optional.of(settings.slot().isPresent() ? Mode.FOLLOW : Mode.REFRESH),
-                        List.of(),
-                        Optional.of(definition.tables()),
-                        settings.tenant()),
-                new Policy(
-                        settings.quiet(),
-                        settings.limit(),
-                        settings.allowProtected(),
-                        definition.mayMigrate()),
-                state(now, id, behind.isPresent()),
-                behind,
+                settings.address(),
+                ResponseFormats.word(settings.slot().isPresent() ? Mode.FOLLOW : Mode.REFRESH),
+                ResponseFormats.word(state(now, id, behind.isPresent())),
+                behind.map(SourceUseCases::view),
+                settings.tenant().map(each -> new Source.Tenant(each.column(), each.value())),
+                settings.quiet().toMillis(),
+                settings.limit().toMillis(),
+                settings.allowProtected(),
                 settings.slot()
-                        .map(slot ->
-                                new Log(
-                                        slot,
-                                        position,
-                                        SourceStore.HEARTBEAT
-                                                .find(now, slot)
-                                                .map(SourceStore.Heartbeat::retainedBytes)
-                                                .orElse(0L))),
-                new Details(
-                        SourceStore.FAULT.find(now, id),
-                        core
-                                .operations()
-                                .history(now, RefreshSource.target(id), Page.Request.first(1))
-                                .items()
-                                .stream()
-                                .findFirst()
-                                .map(Operation::id),
-                        List.copyOf(SourceSchema.parse(definition.schema()).names().keySet()),
-                        definition.notes(),
-                        SourceStore.skipped(now, id).stream().sorted().toList(),
-                        SourceStore.HISTORY
-                                .find(now, id)
-                                .map(SourceStore.Periods::periods)
-                                .orElse(List.of())));
+                        .map(slot -> new Source.Log(slot, position, retainedBytes(now, slot))),
+                SourceStore.FAULT.find(now, id).map(SourceUseCases::view),
+                latest.stream().findFirst().map(each -> each.id().value()),
+                List.copyOf(SourceSchema.parse(definition.schema()).names().keySet()),
+                definition.notes(),
+                SourceStore.skipped(now, id).stream().sorted().toList(),
+                history.stream().map(SourceUseCases::view).toList(),
+                withMapping ? Optional.of(Mappings.toJson(definition.tables())) : Optional.empty());
+    }
+
+    private static long retainedBytes(Reader now, String slot) {
+        return SourceStore.HEARTBEAT
+                .find(now, slot)
+                .map(SourceStore.Heartbeat::retainedBytes)
+                .orElse(0L);
+    }
+
+    private static Source.Fault view(Fault fault) {
+        return new Source.Fault(
+                ResponseFormats.time(fault.time()),
+                fault.code().code(),
+                fault.message(),
+                fault.rows());
+    }
+
+    private static Source.Period view(Period period) {
+        return new Source.Period(
+                ResponseFormats.time(period.from()),
+                period.to().map(ResponseFormats::time),
+                period.reason());
     }
 
     private static State state(Reader now, String id, boolean isBehind) {
@@ -323,7 +311,7 @@ final class SourceUseCases {
     }
 
     /** Returns at once; a snapshot that the action asks for is pending. */
-    public Status act(Principal principal, String graph, Action action, Optional<String> key) {
+    public Source act(Principal principal, String graph, Action action, Optional<String> key) {
         String id =
                 steered(
                                 principal,

@@ -7,12 +7,10 @@ import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.api.TableEndpoints.OfKey;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.tables.TableKeys.TableKey;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** REST routes for access keys of the DynamoDB API, {@code /v1/keys}. */
 final class KeyRoutes {
@@ -32,38 +30,22 @@ final class KeyRoutes {
 
     private AccessKey create(Call call, CreateKey body) {
         var requested =
-                KeyUseCases.KeyRequest.of(
+                new KeyUseCases.KeyRequest(
                         body.name(),
-                        body.tables(),
-                        body.actions(),
+                        body.tables().orElse(List.of(TableKey.ALL)),
+                        body.actions().orElse(List.of(TableActions.READ)),
                         body.validSeconds().map(Duration::ofSeconds));
-        KeyUseCases.KeyDetails made = keys.create(call.principal(), requested, call.key());
-        return key(made.key(), made.secret());
+        return keys.create(call.principal(), requested, call.key());
     }
 
     private AccessKey.Page list(Call call, PageRequest page) {
-        int limit = page.limit();
-        List<TableKey> found = keys.list(call.principal(), page.after(), limit);
-        Optional<String> next = page.next(found, last -> last.id());
-        return new AccessKey.Page(
-                found.stream().map(key -> key(key, Optional.empty())).toList(), next);
+        List<AccessKey> found = keys.list(call.principal(), page.after(), page.limit());
+        return new AccessKey.Page(found, page.next(found, AccessKey::id));
     }
 
     private AccessKey.Revoked revoke(Call call, OfKey request) {
         String id = request.key();
         String name = keys.revoke(call.principal(), id, call.key());
         return new AccessKey.Revoked(id, name);
-    }
-
-    private static AccessKey key(TableKey key, Optional<String> secret) {
-        return new AccessKey(
-                key.id(),
-                secret,
-                key.name(),
-                key.tables(),
-                key.actions(),
-                key.issuer(),
-                ResponseFormats.time(key.created()),
-                key.expires().map(ResponseFormats::time));
     }
 }

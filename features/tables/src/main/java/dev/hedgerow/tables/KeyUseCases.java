@@ -1,10 +1,12 @@
 package dev.hedgerow.tables;
 
+import dev.hedgerow.api.AccessKey;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.TokenUseCases;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -55,39 +57,13 @@ final class KeyUseCases {
             tables = List.copyOf(tables);
             actions = List.copyOf(actions);
         }
-
-        /** A request with defaults: all tables, and read access. */
-        public static KeyRequest of(
-                String name,
-                Optional<List<String>> tables,
-                Optional<List<String>> actions,
-                Optional<Duration> valid) {
-            return new KeyRequest(
-                    name,
-                    tables.orElse(List.of(TableKey.ALL)),
-                    actions.orElse(List.of(TableActions.READ)),
-                    valid);
-        }
-    }
-
-    /**
-     * An access key as the API shows it.
-     *
-     * @param secret only in the response that creates the key
-     */
-    public record KeyDetails(TableKey key, Optional<String> secret) {
-        /** Omits the secret, because the text can appear in a log. */
-        @Override
-        public String toString() {
-            return key.toString();
-        }
     }
 
     /**
      * Creates a key. A repeated request with the same idempotency key gets the result without the
      * secret.
      */
-    public KeyDetails create(Principal principal, KeyRequest requested, Optional<String> key) {
+    public AccessKey create(Principal principal, KeyRequest requested, Optional<String> key) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "create access keys");
         TableKey made = checked(principal, requested);
         String secret = keys.newSecret();
@@ -102,7 +78,7 @@ final class KeyUseCases {
                         });
         if (idempotentResult.replayed()) {
             try (var now = core.store().snapshot()) {
-                return new KeyDetails(require(now, idempotentResult.text()), Optional.empty());
+                return shown(require(now, idempotentResult.text()), Optional.empty());
             }
         }
         LOG.log(
@@ -113,7 +89,7 @@ final class KeyUseCases {
                 principal.actor(),
                 made.actions(),
                 made.tables());
-        return new KeyDetails(made, Optional.of(secret));
+        return shown(made, Optional.of(secret));
     }
 
     private TableKey checked(Principal principal, KeyRequest requested) {
@@ -163,9 +139,9 @@ final class KeyUseCases {
     }
 
     /** The keys after the id, oldest first. */
-    public List<TableKey> list(Principal principal, Optional<String> after, int limit) {
+    public List<AccessKey> list(Principal principal, Optional<String> after, int limit) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "list access keys");
-        return keys.list(after, limit);
+        return keys.list(after, limit).stream().map(key -> shown(key, Optional.empty())).toList();
     }
 
     /** Revokes the key and returns its name. The next request with it is refused. */
@@ -188,6 +164,18 @@ final class KeyUseCases {
                             return found.name();
                         })
                 .text();
+    }
+
+    private static AccessKey shown(TableKey key, Optional<String> secret) {
+        return new AccessKey(
+                key.id(),
+                secret,
+                key.name(),
+                key.tables(),
+                key.actions(),
+                key.issuer(),
+                ResponseFormats.time(key.created()),
+                key.expires().map(ResponseFormats::time));
     }
 
     private TableKey require(Reader reader, String id) {

@@ -5,7 +5,6 @@ import dev.hedgerow.api.NodeStatus.Backup.CreateBackup;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.StorageUseCases;
 import java.nio.file.Path;
@@ -32,11 +31,6 @@ final class BackupRoute {
     }
 
     private Backup backup(Call call, CreateBackup body) {
-        var createdBackup = storage.backup(call.principal(), body.folder(), check, call.key());
-        return new Backup(
-                createdBackup.folder(),
-                createdBackup.stamp().toString(),
-                ResponseFormats.time(createdBackup.stamp().instant()),
-                createdBackup.bytes());
+        return storage.backup(call.principal(), body.folder(), check, call.key());
     }
 }

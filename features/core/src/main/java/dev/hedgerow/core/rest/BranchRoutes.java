@@ -17,6 +17,7 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Progress;
@@ -70,10 +71,8 @@ final class BranchRoutes {
         String graph = name(principal, request.graph());
         List<Branch> page = branches.list(principal, graph, request.page().after(), limit);
         var views =
-                page.stream()
-                        .map(branch -> branches.details(principal, graph, branch))
-                        .map(branch -> GraphViews.branch(graph, branch))
-                        .toList();
+                page.stream().map(branch -> branches.details(principal, graph, branch)).toList();
+
         Optional<String> next = request.page().next(page, last -> last.name());
         return new History.Branches(graph, views, next);
     }
@@ -84,41 +83,23 @@ final class BranchRoutes {
         ViewAddress from = Parameters.view(body.from());
         String graph = name(principal, request.graph());
         Branch branch = branches.create(principal, graph, body.name(), from, call.key());
-        return GraphViews.branch(graph, branches.details(principal, graph, branch));
+        return branches.details(principal, graph, branch);
     }
 
     private History.Branch change(Call call, ChangeBranchRequest request) {
         ChangeBranch body = request.body();
         String graph = name(call.principal(), request.graph());
-        return GraphViews.branch(
+        return branches.protect(
+                call.principal(),
                 graph,
-                branches.protect(
-                        call.principal(),
-                        graph,
-                        request.branch(),
-                        body.isProtected(),
-                        body.allowSelfMerge().orElse(false),
-                        call.key()));
+                request.branch(),
+                body.isProtected(),
+                body.allowSelfMerge().orElse(false),
+                call.key());
     }
 
     private History.Branch delete(Call call, OfBranch request) {
-        var deletedBranch =
-                branches.delete(call.principal(), request.graph(), request.branch(), call.key());
-        return new History.Branch(
-                deletedBranch.graph(),
-                deletedBranch.branch(),
-                deletedBranch.head().toString(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
-                Optional.empty(),
-                0,
-                0,
-                Optional.empty(),
-                List.of(),
-                Optional.empty());
+        return branches.delete(call.principal(), request.graph(), request.branch(), call.key());
     }
 
     private History.Tags tags(Call call, PageOfGraph request) {
@@ -194,13 +175,9 @@ final class BranchRoutes {
                         body.message().orElse(""),
                         call.key());
         if (body.preview().orElse(false)) {
-            return Reply.ok(
-                    RowViews.previewed(branches.previewRevertTo(call.principal(), graph, revert)));
+            return Reply.ok(branches.previewRevertTo(call.principal(), graph, revert));
         }
         return Progress.written(
-                call,
-                progress ->
-                        RowViews.written(
-                                branches.revertTo(call.principal(), graph, revert, progress)));
+                call, progress -> branches.revertTo(call.principal(), graph, revert, progress));
     }
 }

@@ -17,6 +17,7 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphUseCases.Order;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
@@ -79,8 +80,7 @@ public final class GraphRoutes {
                                     0),
                             limit);
             return new Graph.Page(
-                    page.graphs().stream().map(GraphViews::graph).toList(),
-                    page.next().map(String::valueOf));
+                    page.items().stream().map(GraphViews::graph).toList(), page.next());
         }
         List<CatalogEntry> entries =
                 graphs.list(principal, request.match().orElse("*"), request.page().after(), limit);
@@ -130,7 +130,7 @@ public final class GraphRoutes {
                 request.purge()
                         ? storage.purge(principal, graph, call.key())
                         : graphs.delete(principal, graph, call.key());
-        return OperationViews.seen(operations.show(principal, operation));
+        return operations.show(principal, operation);
     }
 
     private Graph rename(Call call, RenameGraphRequest request) {
@@ -143,8 +143,7 @@ public final class GraphRoutes {
         History.Fork body = request.body();
         ViewAddress at = Parameters.view(body.at());
         var fork = new GraphUseCases.Fork(request.graph(), at, body.name(), call.key());
-        return Progress.written(
-                call, progress -> RowViews.written(graphs.fork(call.principal(), fork, progress)));
+        return Progress.written(call, progress -> graphs.fork(call.principal(), fork, progress));
     }
 
     private Reply dump(Call call, OfGraph request) {

@@ -87,8 +87,8 @@ final class LoadRoute {
         boolean preview = inputs.field("preview").map(LoadRoute::bool).orElse(request.preview());
         WriteResult result =
                 preview
-                        ? RowViews.previewed(rows.previewLoad(principal, graph, load))
-                        : RowViews.written(rows.load(principal, graph, load));
+                        ? rows.previewLoad(principal, graph, load)
+                        : rows.load(principal, graph, load);
         return result.withRead(read.get());
     }
 

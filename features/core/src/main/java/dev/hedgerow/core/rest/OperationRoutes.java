@@ -75,12 +75,9 @@ final class OperationRoutes {
                                 Target.shared(
                                         "graph", targets.graphs().id(principal, name).value()))
                         .or(() -> table.map(name -> targets.tables().apply(principal, name)));
-        var page =
-                target.isEmpty()
-                        ? operations.list(principal, selection, wanted)
-                        : operations.history(principal, target.get(), selection, wanted);
-        return new Operation.Page(
-                page.items().stream().map(OperationViews::seen).toList(), page.next());
+        return target.isEmpty()
+                ? operations.list(principal, selection, wanted)
+                : operations.history(principal, target.get(), selection, wanted);
     }
 
     private static Selection selection(Optional<String> word) {
@@ -98,41 +95,34 @@ final class OperationRoutes {
     }
 
     private Operation show(Call call, OfOperation request) {
-        return OperationViews.seen(
-                operations.show(call.principal(), new OperationId(request.operation())));
+        return operations.show(call.principal(), new OperationId(request.operation()));
     }
 
     private Operation cancel(Call call, OfOperation request) {
-        return OperationViews.seen(
-                operations.cancel(
-                        call.principal(), new OperationId(request.operation()), call.key()));
+        return operations.cancel(
+                call.principal(), new OperationId(request.operation()), call.key());
     }
 
     /** Starts a new operation with the request of one that has failed. */
     private Operation retry(Call call, OfOperation request) {
-        return OperationViews.seen(
-                operations.retry(
-                        call.principal(), new OperationId(request.operation()), call.key()));
+        return operations.retry(call.principal(), new OperationId(request.operation()), call.key());
     }
 
     /** Sends the complete operation after each change, until it has ended. */
     private Reply events(Call call, OfOperation request) {
         OperationId id = new OperationId(request.operation());
-        OperationUseCases.OperationDetails first = operations.show(call.principal(), id);
+        Operation first = operations.show(call.principal(), id);
         return Reply.events(events -> follow(call, id, first, events));
     }
 
-    private void follow(
-            Call call, OperationId id, OperationUseCases.OperationDetails first, EventSink events) {
+    private void follow(Call call, OperationId id, Operation first, EventSink events) {
         try (var watch = operations.watch(call.reauthenticate(), id)) {
-            OperationUseCases.OperationDetails operationDetails = first;
-            events.send("operation", OperationViews.seen(operationDetails));
-            while (events.open() && !operationDetails.operation().state().ended()) {
-                operationDetails = operations.show(call.reauthenticate(), id);
-                events.send("operation", OperationViews.seen(operationDetails));
-                while (events.open()
-                        && !operationDetails.operation().state().ended()
-                        && !watch.await(BEAT)) {
+            Operation operation = first;
+            events.send("operation", operation);
+            while (events.open() && !operation.ended()) {
+                operation = operations.show(call.reauthenticate(), id);
+                events.send("operation", operation);
+                while (events.open() && !operation.ended() && !watch.await(BEAT)) {
                     beat(call, events);
                 }
             }
@@ -177,10 +167,7 @@ final class OperationRoutes {
                             graphs.stream().map(name -> branches.changes(now, name)).toList(),
                             operations
                                     .list(now, Selection.ALL, Page.Request.first(RECENT))
-                                    .items()
-                                    .stream()
-                                    .map(OperationViews::seen)
-                                    .toList());
+                                    .operations());
                     // many commits become one round of events
                     clock.sleep(PAUSE);
                     while (events.open() && !watch.await(BEAT)) {

@@ -3,13 +3,12 @@ package dev.hedgerow.core.rest;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.CypherUseCases;
-import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.Notification;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.database.RowSearch;
-import dev.hedgerow.query.Freshness;
 import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryCheck;
 import dev.hedgerow.query.QueryStream;
@@ -19,20 +18,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts query results, freshness and releases to records of the API. */
-public final class QueryViews {
+/** Converts query results to records of the API. */
+final class QueryViews {
     private QueryViews() {}
-
-    public static dev.hedgerow.api.Release.Freshness freshness(Freshness freshness) {
-        return new dev.hedgerow.api.Release.Freshness(
-                ResponseFormats.word(freshness.state()),
-                freshness.head().toString(),
-                ResponseFormats.time(freshness.head().instant()),
-                freshness.visible().toString(),
-                ResponseFormats.time(freshness.visible().instant()),
-                freshness.behind(),
-                freshness.lag().toMillis());
-    }
 
     public static FindResult.SearchResult ranking(
             RowSearch.RankedHits ranking, String at, CellViews.Form form) {

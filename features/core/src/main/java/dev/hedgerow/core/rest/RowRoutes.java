@@ -14,10 +14,10 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.RowViews;
 import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;
@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** REST routes that write, read and compare rows of a graph. */
@@ -72,8 +71,7 @@ public final class RowRoutes {
                         body.ifHead().map(GraphUseCases::commit),
                         body.message().orElse(""),
                         call.key());
-        var namedResult = rows.mutate(call.principal(), request.graph(), mutation);
-        WriteResult result = RowViews.written(namedResult);
+        WriteResult result = rows.mutate(call.principal(), request.graph(), mutation);
         if (body.wanted().filter("diff"::equals).isPresent()) {
             result =
                     result.withDiff(
@@ -81,8 +79,8 @@ public final class RowRoutes {
                                     rows.changes(
                                             call.principal(),
                                             request.graph(),
-                                            namedResult.branch(),
-                                            namedResult.outcome().commit())));
+                                            result.branch(),
+                                            GraphUseCases.commit(result.commit()))));
         }
         return result;
     }
@@ -90,46 +88,22 @@ public final class RowRoutes {
     /** Finds a node. A composite key consists of its values, separated by commas. */
     private FindResult.NodeAt node(Call call, ShowNodeRequest request) {
         ViewAddress at = Parameters.view(request.at());
-        var found =
-                rows.node(
-                        call.principal(),
-                        request.graph(),
-                        request.type(),
-                        nodeKey(request.key()),
-                        at);
-        return RowViews.node(found, at.toString(), Parameters.safeNumbers(request.numbers()));
+        return rows.node(
+                call.principal(),
+                request.graph(),
+                request.type(),
+                nodeKey(request.key()),
+                at,
+                Parameters.safeNumbers(request.numbers()));
     }
 
     private History.NodeHistory history(Call call, NodeHistoryRequest request) {
-        int limit = request.page().limit();
-        String branch = Parameters.branch(request.on());
-        var found =
-                rows.history(
-                        call.principal(),
-                        request.graph(),
-                        branch,
-                        new EntityKey.NodeKey(request.type(), nodeKey(request.key())),
-                        request.page().after().map(GraphUseCases::commit),
-                        limit);
-        List<Commit.NodeChange> commits = found.commits();
-        Optional<String> next = request.page().next(commits, last -> last.commit().id().toString());
-        return new History.NodeHistory(
-                found.graph(),
-                branch,
-                commits.stream().map(RowRoutes::change).toList(),
-                commits.stream().allMatch(Commit.NodeChange::complete),
-                next);
-    }
-
-    private static History.NodeChange change(Commit.NodeChange change) {
-        return new History.NodeChange(
-                change.commit().id().toString(),
-                change.commit().branch(),
-                ResponseFormats.time(change.commit().time()),
-                change.commit().actor(),
-                change.commit().message(),
-                RowViews.changes(List.of(change.change())),
-                change.merged().stream().map(RowRoutes::change).toList());
+        return rows.history(
+                call.principal(),
+                request.graph(),
+                Parameters.branch(request.on()),
+                new EntityKey.NodeKey(request.type(), nodeKey(request.key())),
+                request.page());
     }
 
     private static List<Object> nodeKey(String key) {
@@ -139,29 +113,8 @@ public final class RowRoutes {
     private History.Diff diff(Call call, DiffRequest request) {
         ViewAddress from = ViewAddress.parse(request.from());
         ViewAddress to = Parameters.view(request.to());
-        var diffResult =
-                rows.diff(
-                        call.principal(),
-                        request.graph(),
-                        from,
-                        to,
-                        selection(request.selection()));
-        Difference difference = diffResult.difference();
-        return new History.Diff(
-                diffResult.graph(),
-                difference.from().toString(),
-                difference.to().toString(),
-                GraphViews.counts(difference.counts()),
-                difference.counted(),
-                changes(
-                        rows,
-                        call.principal(),
-                        request.graph(),
-                        difference.changes(),
-                        difference.to(),
-                        difference.from()),
-                difference.truncated(),
-                difference.next());
+        return rows.diff(
+                call.principal(), request.graph(), from, to, selection(request.selection()));
     }
 
     /** The page of changes that the query selects. */
@@ -171,18 +124,6 @@ public final class RowRoutes {
                 given.op().map(RowRoutes::kind),
                 Parameters.nonEmpty(given.after()),
                 given.limit());
-    }
-
-    /** The changes between two commits, with the captions of the nodes at the ends of edges. */
-    public static List<History.Change> changes(
-            RowUseCases rows,
-            Principal principal,
-            String graph,
-            List<Change> changes,
-            CommitTimestamp newer,
-            CommitTimestamp older) {
-        return RowViews.changes(
-                changes, rows.ends(principal, graph, changes, List.of(newer, older)));
     }
 
     private static Change.Kind kind(String op) {

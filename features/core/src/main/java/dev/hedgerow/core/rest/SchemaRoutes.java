@@ -10,6 +10,7 @@ import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Reply;
@@ -79,10 +80,7 @@ final class SchemaRoutes {
         var startedMigration =
                 schemas.apply(call.principal(), request.graph(), wanted(call, request.body()));
         Optional<Operation> operation =
-                startedMigration
-                        .operation()
-                        .map(id -> operations.show(call.principal(), id))
-                        .map(OperationViews::seen);
+                startedMigration.operation().map(id -> operations.show(call.principal(), id));
         return Reply.json(
                 operation.isPresent() ? 202 : 200,
                 plan(startedMigration.planned(), false, operation));
@@ -112,7 +110,7 @@ final class SchemaRoutes {
         OperationId operation =
                 schemas.applyToGraphs(
                         call.principal(), body.graphs(), body.schema(), body.source(), call.key());
-        return OperationViews.seen(operations.show(call.principal(), operation));
+        return operations.show(call.principal(), operation);
     }
 
     private static Schema.Plan plan(

@@ -10,6 +10,7 @@ import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.RowViews;
 import dev.hedgerow.database.RowSearch;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.ViewAddress;

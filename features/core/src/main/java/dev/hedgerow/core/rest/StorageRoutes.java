@@ -11,12 +11,11 @@ import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.graph.EntityKey;
-import dev.hedgerow.kernel.OperationId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,12 +50,8 @@ final class StorageRoutes {
                 Route.of(StorageEndpoints.LIST_DELETED_GRAPHS, this::deleted));
     }
 
-    private Operation started(Principal principal, OperationId operation) {
-        return OperationViews.seen(operations.show(principal, operation));
-    }
-
     private Graph.Storage show(Call call, OfGraph request) {
-        return GraphViews.storage(storage.show(call.principal(), request.graph()));
+        return storage.show(call.principal(), request.graph());
     }
 
     private Graph.Storage retain(Call call, RetainGraphRequest request) {
@@ -66,20 +61,19 @@ final class StorageRoutes {
                     "A retention is 1 to %d days, or unlimited (in a wanted: without 'days')"
                             .formatted(DAYS_MAX));
         }
-        return GraphViews.storage(
-                storage.retain(
-                        call.principal(), request.graph(), days.map(Duration::ofDays), call.key()));
+        return storage.retain(
+                call.principal(), request.graph(), days.map(Duration::ofDays), call.key());
     }
 
     private Operation compact(Call call, OfGraph request) {
-        return started(
+        return operations.show(
                 call.principal(), storage.compact(call.principal(), request.graph(), call.key()));
     }
 
     private Operation erase(Call call, EraseNodeRequest request) {
         Graph.EraseNode body = request.body();
         var node = new EntityKey.NodeKey(body.type(), List.copyOf(body.key()));
-        return started(
+        return operations.show(
                 call.principal(),
                 storage.erase(call.principal(), request.graph(), node, call.key()));
     }
@@ -91,11 +85,8 @@ final class StorageRoutes {
     }
 
     private Graph.DeletedGraphPage deleted(Call call, PageRequest page) {
-        int limit = page.limit();
-        List<Graph.Deleted> found =
-                storage.deleted(call.principal(), page.after(), limit).stream()
-                        .map(GraphViews::deleted)
-                        .toList();
+
+        List<Graph.Deleted> found = storage.deleted(call.principal(), page.after(), page.limit());
         return new Graph.DeletedGraphPage(found, page.next(found, last -> last.id()));
     }
 }

@@ -7,7 +7,6 @@ import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.CreateToken;
 import dev.hedgerow.core.AccessLevel;
-import dev.hedgerow.core.AccessTokens.AccessToken;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.ResponseFormats;
@@ -15,7 +14,6 @@ import dev.hedgerow.core.Route;
 import dev.hedgerow.core.TokenUseCases;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** REST routes for access tokens, {@code /v1/tokens}. */
 final class TokenRoutes {
@@ -48,7 +46,7 @@ final class TokenRoutes {
                         body.branches(),
                         body.queries(),
                         body.validSeconds().map(Duration::ofSeconds));
-        return token(tokens.create(call.principal(), requested, call.key()));
+        return tokens.create(call.principal(), requested, call.key());
     }
 
     private static AccessLevel right(String word) {
@@ -64,10 +62,8 @@ final class TokenRoutes {
     }
 
     private Token.Page list(Call call, PageRequest page) {
-        int limit = page.limit();
-        List<TokenUseCases.TokenDetails> found = tokens.list(call.principal(), page.after(), limit);
-        Optional<String> next = page.next(found, last -> last.token().id());
-        return new Token.Page(found.stream().map(TokenRoutes::token).toList(), next);
+        List<Token> found = tokens.list(call.principal(), page.after(), page.limit());
+        return new Token.Page(found, page.next(found, Token::id));
     }
 
     /** The permissions of the caller. */
@@ -83,47 +79,21 @@ final class TokenRoutes {
     }
 
     private Token.TenantPage tenants(Call call, PageRequest page) {
-        int limit = page.limit();
+
         List<Token.Tenant> found =
-                tokens.tenants(call.principal(), page.after().orElse(""), limit).stream()
-                        .map(TokenRoutes::tenant)
-                        .toList();
+                tokens.tenants(call.principal(), page.after().orElse(""), page.limit());
         return new Token.TenantPage(found, page.next(found, last -> last.name()));
     }
 
     private Token.Tenant createTenant(Call call, Token.CreateTenant body) {
-        return tenant(tokens.createTenant(call.principal(), body.name(), call.key()));
+        return tokens.createTenant(call.principal(), body.name(), call.key());
     }
 
     private Token.Tenant admitToTenant(Call call, OfTenant request) {
-        return tenant(tokens.admitToTenant(call.principal(), request.tenant(), call.key()));
-    }
-
-    private static Token.Tenant tenant(TokenUseCases.Tenant tenant) {
-        return new Token.Tenant(tenant.name(), tenant.graphs(), tenant.secret());
+        return tokens.admitToTenant(call.principal(), request.tenant(), call.key());
     }
 
     private Token.Revoked revoke(Call call, OfToken request) {
-        var revokedToken = tokens.revoke(call.principal(), request.token(), call.key());
-        return new Token.Revoked(
-                revokedToken.id(),
-                revokedToken.actor(),
-                Optional.of(revokedToken.unconfirmed()).filter(nodes -> !nodes.isEmpty()));
-    }
-
-    private static Token token(TokenUseCases.TokenDetails tokenDetails) {
-        AccessToken token = tokenDetails.token();
-        return new Token(
-                token.id(),
-                tokenDetails.secret(),
-                token.actor(),
-                token.tenant(),
-                ResponseFormats.word(token.right()),
-                token.scope().graphs().map(_ -> tokenDetails.graphs()),
-                token.scope().branches(),
-                token.scope().queries().map(List::copyOf),
-                token.issuer(),
-                ResponseFormats.time(token.created()),
-                token.expires().map(ResponseFormats::time));
+        return tokens.revoke(call.principal(), request.token(), call.key());
     }
 }

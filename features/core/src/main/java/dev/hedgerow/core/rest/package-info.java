@@ -1,6 +1,4 @@
-/**
- * The routes of the core, and the conversions to the records of the REST API that features share.
- */
+/** The routes of the core. */
 @NullMarked
 package dev.hedgerow.core.rest;
 

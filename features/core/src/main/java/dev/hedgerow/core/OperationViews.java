@@ -1,8 +1,6 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.OperationError;
@@ -32,21 +30,30 @@ public final class OperationViews {
         return view(operation, Map.of(), List.of(), Optional.empty(), List.of());
     }
 
-    public static Operation seen(OperationUseCases.OperationDetails details) {
+    /**
+     * @param names of the graphs among its targets, by the target's id; a deleted graph has none
+     * @param blockers the operations for which it waits, as far as the caller can access them
+     */
+    static Operation detailed(
+            dev.hedgerow.operations.Operation operation,
+            List<RecordedStep> recorded,
+            Optional<ProgressReport> progress,
+            Map<String, String> names,
+            List<dev.hedgerow.operations.Operation> blockers) {
         var steps = new ArrayList<Operation.Step>();
-        details.steps().forEach(step -> steps.add(step(step)));
-        if (details.operation().status() instanceof Status.Running running) {
+        recorded.forEach(step -> steps.add(step(step)));
+        if (operation.status() instanceof Status.Running running) {
             running.step()
-                    .filter(name -> details.steps().stream().noneMatch(s -> s.name().equals(name)))
+                    .filter(name -> recorded.stream().noneMatch(s -> s.name().equals(name)))
                     .map(OperationViews::running)
                     .ifPresent(steps::add);
         }
         return view(
-                details.operation(),
-                details.names(),
+                operation,
+                names,
                 steps,
-                details.progress().map(OperationViews::progress),
-                details.blockers().stream()
+                progress.map(OperationViews::progress),
+                blockers.stream()
                         .map(each -> new Operation.Blocker(each.id().value(), each.kind()))
                         .toList());
     }

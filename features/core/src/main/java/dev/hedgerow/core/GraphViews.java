@@ -1,26 +1,22 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.Counts;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Release;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.columns.ObservedSchema;
-import dev.hedgerow.core.BranchUseCases;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.SchemaUseCases;
-import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.database.RowSearch;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.query.Freshness;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
-import dev.hedgerow.store.Store;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,32 +38,20 @@ public final class GraphViews {
                 Branch.MAIN,
                 summary.head().toString(),
                 summary.counts(),
-                Optional.of(QueryViews.freshness(summary.freshness())),
+                Optional.of(freshness(summary.freshness())),
                 summary.lastOperation().map(OperationViews::withoutSteps),
                 summary.isHibernated());
     }
 
-    public static Graph.Storage storage(StorageUseCases.GraphStorage storage) {
-        Store.Scope scope = storage.scope();
-        return new Graph.Storage(
-                storage.graph().name(),
-                scope.retention().map(retention -> Math.toIntExact(retention.toDays())),
-                Optional.of(scope.horizon())
-                        .filter(horizon -> horizon.isAfter(storage.graph().created()))
-                        .map(horizon -> ResponseFormats.time(horizon.instant())),
-                storage.usage().state(),
-                storage.usage().history(),
-                storage.diskBytes());
-    }
-
-    public static Graph.Deleted deleted(StorageUseCases.Deleted deleted) {
-        CatalogEntry entry = deleted.graph();
-        return new Graph.Deleted(
-                entry.id().value(),
-                entry.name(),
-                ResponseFormats.time(entry.created().instant()),
-                ResponseFormats.time(deleted.deleted()),
-                ResponseFormats.time(deleted.expires()));
+    public static Release.Freshness freshness(Freshness freshness) {
+        return new Release.Freshness(
+                ResponseFormats.word(freshness.state()),
+                freshness.head().toString(),
+                ResponseFormats.time(freshness.head().instant()),
+                freshness.visible().toString(),
+                ResponseFormats.time(freshness.visible().instant()),
+                freshness.behind(),
+                freshness.lag().toMillis());
     }
 
     public static Schema schema(SchemaUseCases.SchemaAt at) {
@@ -170,32 +154,6 @@ public final class GraphViews {
                                 property.nullable(),
                                 property.description()))
                 .toList();
-    }
-
-    public static History.Branch branch(String graph, BranchUseCases.BranchDetails details) {
-        Branch branch = details.branch();
-        var may = new ArrayList<String>();
-        if (details.mayWrite()) {
-            may.add("write");
-        }
-        if (details.mayMerge()) {
-            may.add("merge");
-        }
-        return new History.Branch(
-                graph,
-                branch.name(),
-                details.head().toString(),
-                branch.parent(),
-                Optional.of(ResponseFormats.time(branch.created().instant())),
-                branch.parent().map(_ -> branch.fork().toString()),
-                branch.rules().isProtected(),
-                branch.rules().allowsSelfMerge(),
-                Optional.of(branch.actor()).filter(_ -> branch.rules().isPrivate()),
-                details.ahead(),
-                details.behind(),
-                details.last().map(last -> commit(last, true)),
-                may,
-                details.lastOperation().map(OperationViews::withoutSteps));
     }
 
     public static History.Commit commit(Commit commit, boolean readable) {

@@ -1,13 +1,16 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.RowUseCases;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import java.util.ArrayList;
@@ -24,32 +27,27 @@ import org.jspecify.annotations.Nullable;
 public final class RowViews {
     private RowViews() {}
 
-    public static WriteResult written(RowUseCases.NamedResult namedResult) {
+    static WriteResult written(Graph graph, String branch, WriteOutcome.Committed outcome) {
         return WriteResult.committed(
-                namedResult.graph(),
-                namedResult.branch(),
-                namedResult.outcome().commit().toString(),
-                GraphViews.counts(namedResult.outcome().counts()),
-                namedResult.outcome().replayed());
+                graph.entry().name(),
+                branch,
+                outcome.commit().toString(),
+                GraphViews.counts(outcome.counts()),
+                outcome.replayed());
     }
 
-    public static WriteResult previewed(RowUseCases.NamedPreview namedPreview) {
+    static WriteResult previewed(Graph graph, String branch, LoadRequest.Preview preview) {
         return new WriteResult(
-                namedPreview.graph(),
-                namedPreview.branch(),
-                namedPreview.preview().head().toString(),
-                GraphViews.counts(namedPreview.preview().counts()),
+                graph.entry().name(),
+                branch,
+                preview.head().toString(),
+                GraphViews.counts(preview.counts()),
                 false,
                 Optional.of(true),
-                Optional.of(changes(namedPreview.preview().changes())),
+                Optional.of(changes(preview.changes())),
                 Optional.empty(),
-                Optional.of(namedPreview.preview().schema().stream().map(Object::toString).toList())
+                Optional.of(preview.schema().stream().map(Object::toString).toList())
                         .filter(steps -> !steps.isEmpty()));
-    }
-
-    public static FindResult.NodeAt node(RowUseCases.NodeAt at, String view, boolean safe) {
-        return new FindResult.NodeAt(
-                at.graph(), view, at.commit().toString(), node(at.node(), safe));
     }
 
     public static FindResult.Row node(Node node, boolean safe) {
@@ -111,6 +109,17 @@ public final class RowViews {
                             case Change.OfEdge edge -> change(edge, captions);
                         })
                 .toList();
+    }
+
+    static History.NodeChange nodeChange(Commit.NodeChange change) {
+        return new History.NodeChange(
+                change.commit().id().toString(),
+                change.commit().branch(),
+                ResponseFormats.time(change.commit().time()),
+                change.commit().actor(),
+                change.commit().message(),
+                changes(List.of(change.change())),
+                change.merged().stream().map(RowViews::nodeChange).toList());
     }
 
     private static History.Change change(Change.OfNode change) {
