@@ -1,6 +1,5 @@
 package dev.hedgerow.kernel;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ public final class FolderLock implements AutoCloseable {
 
     private final Path folder;
     private final FileChannel channel;
-private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private FolderLock(Path folder, FileChannel channel) {
         this.folder = folder;
@@ -92,7 +92,7 @@ private final AtomicBoolean isClosed = new AtomicBoolean();
     /** Releases the lock. */
     @Override
     public void close() {
-if (isClosed.getAndSet(true)) {
+        if (isClosed.getAndSet(true)) {
             return;
         }
         try {

@@ -1,6 +1,5 @@
 package dev.hedgerow.database;
 
-import java.util.concurrent.locks.ReentrantLock;
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.cells.Placements;
 import dev.hedgerow.cypher.CsvSource;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -35,7 +35,7 @@ final class DataDirectory {
             List.of(Logger.getLogger("dev.hedgerow"), Logger.getLogger("org.apache.lucene"));
 
     private static final ReentrantLock PREPARATION = new ReentrantLock();
-private static boolean isPrepared;
+    private static boolean isPrepared;
 
     private DataDirectory() {}
 
@@ -83,16 +83,18 @@ private static boolean isPrepared;
      * Once for the process: the native library, and no output that the program has not asked for.
      */
     private static void prepare(Path data) {
-PREPARATION.lock();
-try {if (!isPrepared) {
-            LOGGERS.stream()
-                    .filter(each -> each.getLevel() == null)
-                    .forEach(each -> each.setLevel(Level.OFF));
-            Stores.loadLibrary(data.resolve("libraries"));isPrepared = true;
-}
-} finally {
-PREPARATION.unlock();
-}
+        PREPARATION.lock();
+        try {
+            if (!isPrepared) {
+                LOGGERS.stream()
+                        .filter(each -> each.getLevel() == null)
+                        .forEach(each -> each.setLevel(Level.OFF));
+                Stores.loadLibrary(data.resolve("libraries"));
+                isPrepared = true;
+            }
+        } finally {
+            PREPARATION.unlock();
+        }
     }
 
     private static Engine start(Path data, Store store, DatabaseOptions options) {

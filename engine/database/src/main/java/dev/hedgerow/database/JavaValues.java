@@ -17,6 +17,7 @@ import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -61,8 +62,9 @@ final class JavaValues {
             case Character _, UUID _ -> value.toString();
             case Instant time -> time.atZone(ZoneOffset.UTC);
             case OffsetDateTime time -> time.toZonedDateTime();
-            case Duration time -> DurationValue.of(0, 0, time.getSeconds(), time.toNanosPart());
-            case Period time -> DurationValue.of(time.toTotalMonths(), time.getDays(), 0, 0);
+            case Duration time -> DurationValue.of(0, 0, time.toSeconds(), time.toNanosPart());
+            case Period time ->
+                    DurationValue.of(time.toTotalMonths(), time.get(ChronoUnit.DAYS), 0, 0);
             case Collection<?> elements -> {
                 var list = new ArrayList<@Nullable Object>(elements.size());
                 elements.forEach(each -> list.add(of(name, each, depth + 1)));

@@ -72,9 +72,7 @@ public final class SessionTransaction implements AutoCloseable {
             QueryStream stream = statement.stream();
             List<String> columns = stream.columns();
             QueryStream.Summary summary =
-                    transaction.read(
-                            statement,
-                            page -> page.forEach(values -> rows.accept(new Row(columns, values))));
+                    transaction.read(statement, page -> send(columns, page, rows));
             return new Result(
                     columns,
                     List.of(),
@@ -83,6 +81,13 @@ public final class SessionTransaction implements AutoCloseable {
                     stream.warnings(),
                     summary.plan());
         });
+    }
+
+    private static void send(
+            List<String> columns, List<List<@Nullable Object>> page, Consumer<Row> rows) {
+        for (List<@Nullable Object> values : page) {
+            rows.accept(new Row(columns, values));
+        }
     }
 
     /**

@@ -40,7 +40,6 @@ final class FleetMigration implements OperationType<Request> {
     private static final Method<OperationId, OperationId> CANCEL =
             new Method<>("schema.cancel", OperationId.class, OperationId.class);
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final int PAGE = 1_000;
     private final Core core;
     private final CellLink link;
     private final ApplySchemaToGraphs local;
