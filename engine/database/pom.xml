@@ -28,5 +28,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

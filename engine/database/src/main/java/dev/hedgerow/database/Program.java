@@ -1,6 +1,7 @@
 package dev.hedgerow.database;
 
 import dev.hedgerow.cells.CatalogChanges;
+import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.database.host.Access;
@@ -22,7 +23,9 @@ import dev.hedgerow.operations.State;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import java.io.File;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -132,6 +135,15 @@ final class Program implements Access {
     }
 
     GraphId createGraph(String name, String schema) {
+        // the registry places graphs only in a cell that has reported its room
+        File disk = engine.graphs().temporaryFolder().toFile();
+        var load =
+                new Cell.Load(
+                        engine.store().bytes(),
+                        disk.getUsableSpace(),
+                        disk.getTotalSpace(),
+                        engine.queries().bytes());
+        engine.cells().membership().beat(Optional.of(new Cell.Report(List.of(), "", load)));
         var request = new Graphs.CreateGraph(OPERATOR, name, schema, "schema", options.actor());
         return changeCatalog((tx, change) -> {
             GraphId id = engine.graphs().create(tx, request);

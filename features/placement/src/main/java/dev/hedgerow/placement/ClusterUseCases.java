@@ -42,12 +42,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists and changes the members and the ranges of the node's cluster. */
-public final class ClusterUseCases {
+final class ClusterUseCases {
     private static final int CRC_DIGITS = 8;
     private static final System.Logger LOG = System.getLogger(ClusterUseCases.class.getName());
-
-    /** The longest retention, of a cluster and of a single node. */
-    public static final int RETENTION_DAYS_MAX = 3_650;
 
     private final Core core;
     private final Fleet fleet;
@@ -113,10 +110,11 @@ public final class ClusterUseCases {
     /** Sets how long old versions stay readable on all members. */
     public Cluster setRetention(Principal principal, int days) {
         authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the retention");
-        if (days < 1 || days > RETENTION_DAYS_MAX) {
+        if (days < 1 || days > GraphPlacement.RETENTION_DAYS_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "The retention is 1 to %d days, not %d".formatted(RETENTION_DAYS_MAX, days));
+                    "The retention is 1 to %d days, not %d"
+                            .formatted(GraphPlacement.RETENTION_DAYS_MAX, days));
         }
         cluster().setRetention(Duration.ofDays(days));
         LOG.log(Level.INFO, "retention set to {0} days by {1}", days, principal.actor());

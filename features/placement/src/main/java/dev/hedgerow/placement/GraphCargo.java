@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * Everything that belongs to a graph. Its state is its catalog entry, and then that of each {@link
  * GraphPart} that has one.
  */
-public record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
+record GraphCargo(Core core, Predicate<Custody> isObsolete) implements Cargo {
     /** For callers that drop no copies. */
     GraphCargo(Core core) {
         this(core, _ -> false);

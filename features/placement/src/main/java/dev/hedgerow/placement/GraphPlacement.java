@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** Moves of graphs, the cells and tiers of a fleet, and the members of a cluster. */
 public final class GraphPlacement implements Feature {
+    /** The longest retention, of a cluster and of a single node. */
+    public static final int RETENTION_DAYS_MAX = 3_650;
+
     private static final Duration IDLE = Duration.ofMinutes(1);
 
     private final Core core;

@@ -177,7 +177,7 @@ final class ConsoleTest {
                                 ": versions.merged(graph, merge, deadline).base()"),
                         "commits of main are never shown as an effect"),
                 Arguments.of(
-                        new Mutant("server.rest.ReviewRoutes", "body.ifFrom()", "Optional.empty()"),
+                        new Mutant("reviews.ReviewRoutes", "body.ifFrom()", "Optional.empty()"),
                         "a commit that the reviewer has not seen"),
                 Arguments.of(
                         new Mutant(

@@ -35,7 +35,7 @@ final class BoundariesTest {
         "dev.hedgerow.harness..",
         "dev.hedgerow.packagednode..",
         "dev.hedgerow.testsupport..",
-        "dev.hedgerow.simulation*..",
+        "dev.hedgerow.simulation..",
         "dev.hedgerow.torture.."
     };
 

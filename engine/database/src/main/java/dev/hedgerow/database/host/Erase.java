@@ -87,7 +87,7 @@ public final class Erase implements OperationType<Erase.Request> {
     record Lines(List<String> lines) {}
 
     /** The result of a step that finds copies. */
-    record Remaining(List<Copy> copies) {}
+    record CopyList(List<Copy> copies) {}
 
     /**
      * Plans the erasure of what a schema change drops, in the transaction that begins the change.
@@ -207,10 +207,7 @@ public final class Erase implements OperationType<Erase.Request> {
         if (isWhole) {
             // the records of its copies are erased with the graph
             remaining.addAll(
-                    steps.run(
-                                    "known copies",
-                                    Remaining.class,
-                                    () -> new Remaining(copies.of(entry)))
+                    steps.run("known copies", CopyList.class, () -> new CopyList(copies.of(entry)))
                             .copies());
         }
         removed.put(
@@ -245,7 +242,7 @@ public final class Erase implements OperationType<Erase.Request> {
         Lines members =
                 step(steps, "files", Lines.class, () -> new Lines(purge(graph, isWhole, steps)));
         remaining.addAll(
-                steps.run("other copies", Remaining.class, () -> eraseCopies(graph, steps))
+                steps.run("other copies", CopyList.class, () -> eraseCopies(graph, steps))
                         .copies());
         copies.of(entry).stream().filter(copy -> !remaining.contains(copy)).forEach(remaining::add);
         steps.output(
@@ -264,8 +261,8 @@ public final class Erase implements OperationType<Erase.Request> {
         return new Removed(vectors == 0 ? Map.of() : Map.of("computed vectors", vectors));
     }
 
-    private Remaining eraseCopies(GraphId graph, Steps steps) {
-        return new Remaining(
+    private CopyList eraseCopies(GraphId graph, Steps steps) {
+        return new CopyList(
                 parts.all().stream()
                         .flatMap(part -> part.eraseCopies(graph, steps).stream())
                         .toList());

@@ -8,7 +8,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.placement.ClusterUseCases;
+import dev.hedgerow.placement.GraphPlacement;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
 import dev.hedgerow.server.node.NodeConfiguration.ClusterOptions;
 import dev.hedgerow.server.node.NodeConfiguration.DynamoDb;
@@ -178,7 +178,7 @@ public final class ConfigurationReader {
                                         number(
                                                 NodeOption.RETENTION_DAYS,
                                                 1,
-                                                ClusterUseCases.RETENTION_DAYS_MAX)));
+                                                GraphPlacement.RETENTION_DAYS_MAX)));
         long storeMemory = (long) number(NodeOption.STORE_MEMORY, 16, 65_536) << 20;
         Quotas quotas = quotas();
         boolean insecure = word(NodeOption.INSECURE, List.of("true", "false")).equals("true");

@@ -417,7 +417,7 @@ final class ArchivesTest {
     void wakeWithoutTheCheckOfItsRowIsNoticed() throws Exception {
         var mutant =
                 new Mutant(
-                        "service.archive.Hibernation",
+                        "archives.Hibernation",
                         "isCurrent = isCurrent(tx, graph, row)",
                         "isCurrent = true");
         assertThat(mutant.run(getClass(), "G12_latePageOfAWakeDoesNotReviveAPurgedGraph", folder))

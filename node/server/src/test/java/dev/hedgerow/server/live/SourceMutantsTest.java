@@ -17,7 +17,7 @@ class SourceMutantsTest {
 
     private void caught(String type, String before, String after, String test) throws Exception {
         assertThat(
-                        new Mutant("service.source." + type, before, after)
+                        new Mutant("sources." + type, before, after)
                                 .run(PostgresSourceTest.class, test, folder))
                 .containsInstanceOf(AssertionError.class);
     }
@@ -25,7 +25,7 @@ class SourceMutantsTest {
     @Test
     void unchangedCodePasses() throws Exception {
         assertThat(
-                        new Mutant("service.source.Follower", "failures = 0;", "failures = 0;")
+                        new Mutant("sources.Follower", "failures = 0;", "failures = 0;")
                                 .run(
                                         PostgresSourceTest.class,
                                         "checkpointIsInTheTransactionOfItsCommit",
@@ -56,7 +56,7 @@ class SourceMutantsTest {
         caught(
                 "Rebuild",
                 "new Checkpoint(demand,",
-                "new Checkpoint(SourceStore.DEMAND.require(tx, id).count(),",
+                "new Checkpoint(SourceStore.require(SourceStore.DEMAND, tx, id).count(),",
                 "touchDuringARefreshLeavesTheGraphStale");
     }
 }
