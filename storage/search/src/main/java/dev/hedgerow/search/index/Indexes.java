@@ -69,6 +69,7 @@ public final class Indexes {
 
         private long counted;
         private volatile boolean isLoaded;
+        private volatile boolean isTooLarge;
         private volatile Deadline backoff = clock.deadline(Duration.ZERO);
         private volatile Deadline touch = backoff;
 
@@ -105,6 +106,10 @@ public final class Indexes {
             account.checkpoint();
             Entry entry = entry(key);
             IndexVersion version = prepare(entry, documents, account, until);
+            if (entry.isTooLarge) {
+                // a job has closed it; without files, the next attempt would get no further
+                throw tooLarge(entry);
+            }
             if (version == null) {
                 continue;
             }
@@ -297,16 +302,9 @@ public final class Indexes {
     private void count(Entry entry) {
         long own = entry.index.bytes();
         if (own > settings.bytes()) {
+            entry.isTooLarge = true;
             close(entry.index.key()::equals);
-            throw HedgerowException.of(
-                    Failure.LIMIT_EXCEEDED,
-                    "The search index on %s needs more than %,d MiB of memory. %s the setting 'query-memory'."
-                            .formatted(
-                                    entry.index.key().definition().title(),
-                                    settings.bytes() >> 20,
-                                    entry.index.key().definition().isDeclared()
-                                            ? "Raise"
-                                            : "Declare it in the schema, or raise"));
+            throw tooLarge(entry);
         }
         var _ =
                 locked(() -> {
@@ -324,6 +322,18 @@ public final class Indexes {
                     }
                     return true;
                 });
+    }
+
+    private HedgerowException tooLarge(Entry entry) {
+        return HedgerowException.of(
+                Failure.LIMIT_EXCEEDED,
+                "The search index on %s needs more than %,d MiB of memory. %s the setting 'query-memory'."
+                        .formatted(
+                                entry.index.key().definition().title(),
+                                settings.bytes() >> 20,
+                                entry.index.key().definition().isDeclared()
+                                        ? "Raise"
+                                        : "Declare it in the schema, or raise"));
     }
 
     /** Needs the lock. */
