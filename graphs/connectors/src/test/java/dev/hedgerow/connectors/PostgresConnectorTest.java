@@ -1,0 +1,307 @@
+package dev.hedgerow.connectors;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.egress.AllowedHosts;
+import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.Postgres;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.schema.Blob;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Snapshots and the change log of a real PostgreSQL. Each test has a database of its own. */
+@SystemTier
+@Timeout(120)
+final class PostgresConnectorTest {
+    private static final String ITEMS =
+            "CREATE TABLE items (id int PRIMARY KEY, n text); INSERT INTO items VALUES (1, 'a')";
+    private static final AtomicInteger DATABASES = new AtomicInteger();
+
+    private static Postgres postgres;
+
+    /** Of the database, and of its slot. */
+    private final String name = "d" + DATABASES.incrementAndGet();
+
+    private Connector.Followable connector;
+    private int newSlots;
+
+    @BeforeAll
+    static void startPostgres() throws IOException {
+        postgres = Postgres.start();
+    }
+
+    @AfterAll
+    static void stopPostgres() throws IOException {
+        if (postgres != null) {
+            postgres.close();
+        }
+    }
+
+    @BeforeEach
+    void createDatabase() {
+        postgres.sql("postgres", "CREATE DATABASE " + name);
+        connector = connector(Postgres.PASSWORD);
+    }
+
+    @AfterEach
+    void dropSlot() {
+        connector.drop(name);
+    }
+
+    private Connector.Followable connector(String password) {
+        var hosts = new AllowedHosts("source-hosts", List.of(postgres.host()));
+        return (Connector.Followable)
+                new Connectors(hosts::resolve, List.of(), List.of(), Environment.system())
+                        .of(postgres.address(name), password);
+    }
+
+    private List<String> sql(String sql) {
+        return postgres.sql(name, sql);
+    }
+
+    private List<TableMap> tables() {
+        try (Database database = connector.open()) {
+            return SourcePlan.propose(database, List.of()).orThrow().tables();
+        }
+    }
+
+    private Connector.Followable.Snapshot snapshot() {
+        return connector.snapshot(name, tables(), () -> newSlots++);
+    }
+
+    /** The log from now on. */
+    private ChangeLog follow() {
+        var snapshot = snapshot();
+        snapshot.database().close();
+        return logFrom(snapshot.start().position());
+    }
+
+    private ChangeLog logFrom(long position) {
+        ChangeLog log = connector.log(name);
+        log.seek(position);
+        return log;
+    }
+
+    /** Before version 15, PostgreSQL also sends transactions without published changes. */
+    private static ChangeLog.Entry next(ChangeLog log) {
+        while (true) {
+            Optional<ChangeLog.Entry> entry =
+                    log.poll(Duration.ofSeconds(1))
+                            .filter(it -> !it.changes().isEmpty() || !it.invalidated().isEmpty());
+            if (entry.isPresent()) {
+                return entry.get();
+            }
+        }
+    }
+
+    private static List<String> changes(ChangeLog.Entry entry) {
+        return entry.changes().stream()
+                .map(change -> text(change.before()) + " to " + text(change.after()))
+                .toList();
+    }
+
+    private static String text(Optional<Map<String, @Nullable Object>> row) {
+        return row.map(cells -> new TreeMap<>(cells).values().toString()).orElse("none");
+    }
+
+    @Test
+    void logContinuesItsSnapshotWithWholeCommittedTransactions() {
+        sql(ITEMS);
+        follow().close();
+        sql("INSERT INTO items VALUES (2, 'b')");
+        var snapshot = snapshot();
+        sql("BEGIN; DELETE FROM items; ROLLBACK");
+        sql(
+                "INSERT INTO items VALUES (3, NULL); UPDATE items SET id = 4 WHERE id = 1; DELETE FROM items WHERE id = 2");
+
+        try (Database database = snapshot.database();
+                ChangeLog log = logFrom(snapshot.start().position())) {
+            assertThat(Rows.of(database, tables()))
+                    .containsExactly("Item{id=1, n=a}", "Item{id=2, n=b}");
+            ChangeLog.Entry entry = next(log);
+            assertThat(changes(entry))
+                    .containsExactly(
+                            "none to [3, null]", "[1, null] to [4, a]", "[2, null] to none");
+            assertThat(entry.changes())
+                    .extracting(ChangeLog.Change::layout)
+                    .containsOnly(
+                            requireNonNull(snapshot.start().layouts().get("public.items"))
+                                    .columns());
+        }
+        assertThat(newSlots).isOne();
+    }
+
+    @Test
+    void snapshotAndLogGiveTheSameValuesOfEveryType() {
+        String insert =
+                """
+                INSERT INTO things VALUES (1, true, -9223372036854775808, 0.1, 12345678901234567890123.45, '2026-03-01 08:00:00.123456+02',
+                  '2026-03-01 08:00', ARRAY['a,b', 'NULL', NULL, 'q"\\'], 'sad', '1 day', 'null', '\\x00ff')
+                """;
+        sql(
+                """
+                CREATE TYPE mood AS ENUM ('sad');
+                CREATE TABLE things (id int PRIMARY KEY, a bool, b int8, c float8, d numeric(30,2), e timestamptz, f timestamp,
+                  g text[], "h h" mood, i interval, j jsonb, k bytea)
+                """);
+        TableMap table = tables().getFirst();
+
+        try (ChangeLog log = follow()) {
+            sql(insert);
+            Map<String, @Nullable Object> cells =
+                    next(log).changes().getFirst().after().orElseThrow();
+            Map<String, @Nullable Object> logged =
+                    new TableRows(table, Set.of()).values(cells, log::value);
+
+            try (Database database = connector.open()) {
+                assertThat(database.rows(table, Optional.empty()).next()).isEqualTo(logged);
+            }
+            assertThat(logged.remove("k")).isEqualTo(new Blob(new byte[] {0, -1}));
+            assertThat(text(Optional.of(logged)))
+                    .isEqualTo(
+                            "[true, -9223372036854775808, 0.1, 12345678901234567890123.45, 2026-03-01 06:00:00.123456+00:00, "
+                                    + "2026-03-01 08:00:00Z, [a,b, NULL, null, q\"\\], sad, P1D, 1, null]");
+        }
+    }
+
+    @Test
+    void largeValueThatAnUpdateLeavesIsUnchangedAndNotNull() {
+        sql(
+                """
+                CREATE TABLE items (id int PRIMARY KEY, n int, text text); ALTER TABLE items ALTER text SET STORAGE EXTERNAL;
+                INSERT INTO items VALUES (1, 1, repeat('x', 10000))
+                """);
+
+        try (ChangeLog log = follow()) {
+            sql("UPDATE items SET n = 2");
+
+            assertThat(changes(next(log))).containsExactly("none to [1, 2, UNCHANGED]");
+        }
+    }
+
+    @Test
+    void truncationAndLargeTransactionInvalidateTheirTable() {
+        sql(ITEMS);
+
+        try (ChangeLog log = follow()) {
+            sql("TRUNCATE items");
+            sql("INSERT INTO items SELECT i, repeat('x', 1 << 20) FROM generate_series(1, 17) i");
+            sql("DELETE FROM items WHERE id = 1");
+
+            assertThat(next(log).invalidated()).isEqualTo(Map.of("public.items", "was truncated"));
+            ChangeLog.Entry large = next(log);
+            assertThat(large.invalidated()).containsOnlyKeys("public.items");
+            assertThat(large.changes().size()).isZero();
+            assertThat(changes(next(log))).containsExactly("[1, null] to none");
+        }
+    }
+
+    @Test
+    void logIsRepeatedUntilItIsReleased() {
+        sql(ITEMS);
+        try (ChangeLog log = follow()) {
+            long start = log.position();
+            sql("UPDATE items SET n = 'b'");
+            sql("UPDATE items SET n = 'c'");
+            ChangeLog.Entry first = next(log);
+            long between = log.position();
+            ChangeLog.Entry second = next(log);
+
+            log.seek(start);
+            assertThat(List.of(next(log), next(log))).containsExactly(first, second);
+            log.release(between);
+
+            Eventually.holds(
+                    () -> assertThat(log.extent().orElseThrow().oldest()).isEqualTo(between));
+            log.seek(between);
+            assertThat(next(log)).isEqualTo(second);
+            assertThatThrownBy(() -> log.seek(start)).hasMessageContaining("advanced the slot");
+        }
+    }
+
+    @Test
+    void layoutShowsARewriteThatTheLogDoesNot() {
+        sql(ITEMS);
+
+        try (ChangeLog log = follow()) {
+            ChangeLog.Layout before = requireNonNull(log.layouts().get("public.items"));
+            sql("ALTER TABLE items ALTER n TYPE text USING upper(n)");
+            ChangeLog.Layout after = requireNonNull(log.layouts().get("public.items"));
+
+            assertThat(after.columns()).isEqualTo(before.columns());
+            assertThat(after.catalog()).isNotEqualTo(before.catalog());
+        }
+    }
+
+    @Test
+    void dropLeavesNothingAndTheNextSnapshotReportsANewSlot() {
+        sql(ITEMS);
+
+        try (ChangeLog log = follow()) {
+            connector.drop(name);
+
+            assertThat(log.extent()).isEmpty();
+            assertThat(sql("SELECT pubname FROM pg_publication")).isEmpty();
+        }
+        follow().close();
+        assertThat(newSlots).isEqualTo(2);
+    }
+
+    @Test
+    void foreignKeysIgnorePaddingAndCaseAsInTheDatabase() {
+        sql(
+                """
+                CREATE EXTENSION citext;
+                CREATE TABLE lands (code char(3) PRIMARY KEY);
+                CREATE TABLE users (mail citext PRIMARY KEY);
+                CREATE TABLE visits (mail citext REFERENCES users, land varchar(3) REFERENCES lands, PRIMARY KEY (mail, land));
+                INSERT INTO lands VALUES ('NO'); INSERT INTO users VALUES ('Ann'); INSERT INTO visits VALUES ('ANN', 'NO')
+                """);
+
+        try (Database database = connector.open()) {
+            assertThat(Rows.of(database, tables()))
+                    .containsExactly("Land{code=NO }", "User{mail=Ann}", "[Ann]-Visit->[NO ]");
+        }
+    }
+
+    @Test
+    void tablesWhoseLogIsIncompleteAreObstacles() {
+        sql(
+                """
+                CREATE TABLE fine (id int, shop int, PRIMARY KEY (id, shop));
+                CREATE TABLE computed (id int PRIMARY KEY, twice int GENERATED ALWAYS AS (2 * id) STORED);
+                CREATE TABLE shared (id int PRIMARY KEY, shop int);
+                CREATE UNLOGGED TABLE unlogged (id int PRIMARY KEY)
+                """);
+
+        assertThat(connector.obstacles(tables(), Optional.of(new Database.Tenant("shop", "1"))))
+                .extracting(Object::toString)
+                .satisfiesExactly(
+                        each -> assertThat(each).contains("computed", "generated column twice"),
+                        each -> assertThat(each).contains("shared REPLICA IDENTITY FULL"),
+                        each -> assertThat(each).contains("unlogged", "table is logged"));
+    }
+
+    @Test
+    void wrongPasswordIsNamedAsTheCause() {
+        assertThatThrownBy(() -> connector("mistaken").open())
+                .hasMessageContainingAll(postgres.address(name), "rejected the login");
+    }
+}
