@@ -12,6 +12,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
@@ -104,6 +105,7 @@ class SearchModelTest {
     }
 
     @Test
+    @LongTier
     void typedGraphIsSearchedAsAFreshIndexWouldBe() throws IOException {
         check(TYPED);
     }

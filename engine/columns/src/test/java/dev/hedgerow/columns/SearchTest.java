@@ -11,8 +11,8 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -274,6 +274,7 @@ class SearchTest {
     }
 
     @Test
+    @LongTier
     void replacedSegmentsAreMergedAndDeleted() throws IOException {
         open.run("main", MANY.replace("3000", "375"));
         try (SearchIndexes indexes = inFiles(32 << 20, 16 << 10, SearchIndexes.Workers.CALLER)) {
@@ -319,6 +320,7 @@ class SearchTest {
     }
 
     @Test
+    @LongTier
     void indexesShareTheirMemoryAndOneThatIsTooLargeIsRefused() {
         open.run("main", MANY);
         try (SearchIndexes indexes = inFiles(300_000, 128 << 10, SearchIndexes.Workers.CALLER)) {
@@ -333,7 +335,7 @@ class SearchTest {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void approximateSearchSaysSoAndKeepsItsRecallWithFiltersAndReplacedRows() {
         long seed = Seeds.next();
         var random = new SplittableRandom(seed);

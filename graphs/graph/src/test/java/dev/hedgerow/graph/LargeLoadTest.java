@@ -13,6 +13,7 @@ import dev.hedgerow.graph.WriteOutcome.Rejected;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Layer;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
@@ -242,6 +243,7 @@ class LargeLoadTest {
     }
 
     @EveryStore
+    @LongTier
     void G10_cancelledLoadWritesNothingAndReleasesItsLock(StoreKind kind) {
         try (var test = large(kind)) {
             int cancelled =
@@ -369,6 +371,7 @@ class LargeLoadTest {
     private static final int TOO_MANY = 250_001;
 
     @Test
+    @LongTier
     void G8_diffOfMoreThanCanBeComparedListsAndCountsTheFirst() {
         try (var test = large(StoreKind.MEMORY)) {
             test.graph.createBranch(CreateBranch.of("dev", "ann"));

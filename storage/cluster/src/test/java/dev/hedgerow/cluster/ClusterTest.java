@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.consensus.PeerTransport;
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -123,6 +124,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
+    @LongTier
     void replacementOfALostNodeVotesInAllGroups() throws IOException {
         Member founder = foundWithTwoGroups();
         join(founder, "second");
@@ -144,6 +146,7 @@ class ClusterTest extends ClusterFixture {
 
     @Test
     @Timeout(60)
+    @LongTier
     void learnerFollowsANewGroupWithoutAnotherCopy() throws IOException {
         found(folder.resolve("first"));
         Member founder = start(folder.resolve("first"));
@@ -161,6 +164,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
+    @LongTier
     void copyOfTheStoreBringsTheMembersOfAllGroups() throws IOException {
         Member founder = foundWithTwoGroups();
         join(founder, "second");
@@ -215,6 +219,7 @@ class ClusterTest extends ClusterFixture {
 
     @Test
     @Timeout(180)
+    @LongTier
     void fiveMembersGoOnWithoutTheirLeaderAndAnotherOne() throws IOException {
         Member founder = foundWithTwoGroups();
         var others = new ArrayList<Member>();
@@ -296,6 +301,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
+    @LongTier
     void founderWithAnInterruptedCopyAsksTheMembersThatJoinedLater() throws IOException {
         Path first = folder.resolve("first");
         found(first);
@@ -325,6 +331,7 @@ class ClusterTest extends ClusterFixture {
 
     @Test
     @Timeout(180)
+    @LongTier
     void founderThatIsTooFarBehindCopiesTheStoreOfALeaderThatNeedsItsVote() throws IOException {
         var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
         Path first = folder.resolve("first");
@@ -367,6 +374,7 @@ class ClusterTest extends ClusterFixture {
 
     @Test
     @Timeout(120)
+    @LongTier
     void runningNodeThatIsTooFarBehindEnds() throws IOException {
         var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
         Path first = folder.resolve("first");

@@ -3,6 +3,7 @@ package dev.hedgerow.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -104,6 +105,7 @@ class MemberFaultsTest extends ClusterFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
+    @LongTier
     void damagedLogFileIsNamed(int number) throws IOException {
         Path first = folder.resolve("first");
         founder("first").store().close();
@@ -134,6 +136,7 @@ class MemberFaultsTest extends ClusterFixture {
     }
 
     @Test
+    @LongTier
     void joinWithAnUnusableAddressCanBeRepeated() throws IOException {
         Member founder = founder("first");
         Path second = folder.resolve("second");

@@ -2,6 +2,7 @@ package dev.hedgerow.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -48,7 +49,7 @@ class UpkeepTest extends ClusterFixture {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void memberThatIsNeededForTheMajorityReturnsAtAnotherAddress() throws IOException {
         Member first = foundWithTwoGroups();
         Member second = join(first, "second");
@@ -76,7 +77,7 @@ class UpkeepTest extends ClusterFixture {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void nodeJoinsALeaderThatHasMoved() throws IOException {
         Member first = founder();
         write(first.store(), 1);

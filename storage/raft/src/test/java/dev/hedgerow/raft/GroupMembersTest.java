@@ -3,6 +3,7 @@ package dev.hedgerow.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -76,6 +77,7 @@ class GroupMembersTest {
     }
 
     @Test
+    @LongTier
     void nodeJoinsWhileAMemberIsDownThatTheSameLeaderHasAdded() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
@@ -111,6 +113,7 @@ class GroupMembersTest {
 
     @Test
     @Timeout(120)
+    @LongTier
     void learnersGetNoVoteWhileAVoterIsDown() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);
@@ -145,6 +148,7 @@ class GroupMembersTest {
     }
 
     @Test
+    @LongTier
     void nodeThatStartsInTheMiddleOfItsPromotionVotes() throws IOException {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(2);
@@ -214,6 +218,7 @@ class GroupMembersTest {
     }
 
     @Test
+    @LongTier
     void nodeThatRunsAndDoesNotFollowCountsForNoMajority() {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(3);

@@ -3,6 +3,7 @@ package dev.hedgerow.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.consensus.LogPosition;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import java.io.IOException;
@@ -60,6 +61,7 @@ final class LogRetentionTest {
     }
 
     @Test
+    @LongTier
     void logOfANodeThatOftenRestartsDoesNotGrow(@TempDir Path folder) throws IOException {
         try (var cluster = new TestCluster(folder)) {
             cluster.found(1);

@@ -2,6 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedCommand;
@@ -70,6 +71,7 @@ final class ArchiveTest {
     }
 
     @Test
+    @LongTier
     void slimArchiveNamesTheModuleThatASettingNeeds() throws IOException, InterruptedException {
         Path home = Files.createDirectory(directory.resolve("slim"));
         var _ =

@@ -132,19 +132,19 @@ final class ConsoleTest {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void historyOfAGraphWithManyTypesWorksInABrowser() throws IOException {
         assertThat(run("music.js", PackagedNode.distribution())).endsWith(PASSED);
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void reviewOfAnOpenGraphWorksInABrowser() throws IOException {
         assertThat(run("open.js", PackagedNode.distribution())).endsWith(PASSED);
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void reviewWorksInABrowser() throws IOException {
         assertThat(run("review.js", PackagedNode.distribution())).endsWith(PASSED);
     }

@@ -2,7 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class DistributionTest {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void classArchiveOfARunThatEndedEarlyIsWrittenAgain() throws IOException {
         Path home = folder.resolve("copy");
         Path lib = Files.createDirectories(home.resolve("lib"));

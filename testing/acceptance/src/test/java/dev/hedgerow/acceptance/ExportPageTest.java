@@ -2,9 +2,9 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SeaweedFs;
-import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import dev.hedgerow.packagednode.PageExamples;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The guide to exports, with a packaged node and SeaweedFS. */
 @Timeout(300)
-@SystemTier
+@LongTier
 final class ExportPageTest {
     @Test
     void guideWorksAsWritten(@TempDir Path folder) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -49,6 +50,7 @@ class HostileClientsTest {
     }
 
     @Test
+    @LongTier
     void bodiesOfManySmallValuesDoNotEndANode() throws Exception {
         try (PackagedNode node =
                         AcceptanceFixture.node(folder, "--dynamodb-port", "0", "--unsigned");

@@ -3,6 +3,7 @@ package dev.hedgerow.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Query;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
@@ -90,6 +91,7 @@ class ImportTest {
     }
 
     @Test
+    @LongTier
     void editedSchemaIsUsedAndItsProblemsNameTheFile() throws IOException {
         write(
                 "clients.pg",
@@ -105,6 +107,7 @@ class ImportTest {
     }
 
     @Test
+    @LongTier
     void fileWithoutAKeyNeverOverwritesEarlierRows() throws IOException {
         write("events-01.csv", "kind,amount", "in,10", "in,10");
         write("events-02.csv", "kind,amount", "out,7", "out,7");
@@ -121,6 +124,7 @@ class ImportTest {
     }
 
     @Test
+    @LongTier
     void laterImportDoesNotGuessASeparator() throws IOException {
         write("prices.csv", "id,price", "1,1.50", "2,1.60");
         assertThat(run("import", "fuel", "prices.csv", "--yes").code()).isZero();
@@ -137,6 +141,7 @@ class ImportTest {
     }
 
     @Test
+    @LongTier
     void laterImportDropsNoRowBecauseOfItsKey() throws IOException {
         write("meters.csv", "id,level", "1,10", "2,20");
         assertThat(run("import", "grid", "meters.csv", "--yes").code()).isZero();
@@ -156,6 +161,7 @@ class ImportTest {
     }
 
     @Test
+    @LongTier
     void laterImportWidensTypesButDoesNotUndoASchemaChange() throws IOException {
         write(
                 "parts.csv",

@@ -134,6 +134,7 @@ final class PageExamplesTest {
     }
 
     @Test
+    @LongTier
     void pageAboutAutomationWorksAsWritten() throws IOException {
         var examples = new ArrayList<>(examples("docs/how-to/operations/automation.md"));
         examples.add(new Example(0, "hedgerow graph delete site --yes", ""));
@@ -143,6 +144,7 @@ final class PageExamplesTest {
     }
 
     @Test
+    @LongTier
     void pageAboutAlgorithmsWorksAsWritten(@TempDir Path files) throws IOException {
         for (String file : List.of("flights.pg", "airports.csv", "flights-airport.csv")) {
             Files.copy(FLIGHTS.resolve(file), files.resolve(file));
@@ -160,6 +162,7 @@ final class PageExamplesTest {
 
     /** The pages use the schema of the first one, and the files of the second one. */
     @Test
+    @LongTier
     void pagesForUsersWorkAsWritten() throws IOException {
         String schemas = Files.readString(ROOT.resolve("docs/reference/schema-language.md"));
         int start = schemas.indexOf("// A shop.");
@@ -186,6 +189,7 @@ final class PageExamplesTest {
      * files.
      */
     @Test
+    @LongTier
     void pagesAboutStoredQueriesWorkAsWritten() throws IOException {
         String page = Files.readString(ROOT.resolve("docs/reference/gq.md"));
         for (String file : List.of("team.pg", "team.gq")) {

@@ -2,7 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command line merges exactly what it has shown of a review. */
 @Timeout(300)
-@SystemTier
+@LongTier
 class ReviewCommandsTest {
     @TempDir Path folder;
 

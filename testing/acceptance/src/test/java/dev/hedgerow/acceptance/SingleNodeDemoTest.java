@@ -2,6 +2,7 @@ package dev.hedgerow.acceptance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -46,6 +47,7 @@ final class SingleNodeDemoTest {
     }
 
     @Test
+    @LongTier
     void agentFindsItsMemoryOnItsBranchAndAfterTheMergeOnMain() {
         PackagedCommand.Result demo =
                 new PackagedCommand(PackagedNode.distribution(), folder)
@@ -63,6 +65,7 @@ final class SingleNodeDemoTest {
     }
 
     @Test
+    @LongTier
     void demoInATerminalEndsAtTheConsoleOfARunningServer() throws IOException {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         try {

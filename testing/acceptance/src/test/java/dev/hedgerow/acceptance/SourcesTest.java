@@ -49,6 +49,7 @@ final class SourcesTest {
     @TempDir Path folder;
 
     @Test
+    @LongTier
     void guideWorksAsWritten() throws IOException {
         try (var postgres = Postgres.start();
                 var node =

@@ -3,7 +3,7 @@ package dev.hedgerow.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.iceberg.Schema;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The DynamoDB catalog of Iceberg: each commit of a table is a conditional write. */
 @Timeout(300)
-@SystemTier
+@LongTier
 final class IcebergTest {
     private static final Schema SCHEMA =
             new Schema(

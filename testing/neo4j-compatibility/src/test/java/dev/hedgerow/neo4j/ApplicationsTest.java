@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.client.GraphClient;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,7 @@ final class ApplicationsTest {
     }
 
     @Test
+    @LongTier
     void neomodelWorks() throws IOException, InterruptedException {
         python("neomodel", "with_neomodel.py", node.graph("neomodel"));
     }
@@ -129,21 +131,25 @@ final class ApplicationsTest {
     }
 
     @Test
+    @LongTier
     void langChainSearchesItsVectorStore() throws IOException, InterruptedException {
         python("langchain", "with_langchain_vectors.py", node.graph("vectors"));
     }
 
     @Test
+    @LongTier
     void llamaIndexSearchesItsStores() throws IOException, InterruptedException {
         python("retrieval", "with_llama_index.py", node.graph("llama"));
     }
 
     @Test
+    @LongTier
     void graphitiAddsSearchesAndInvalidatesAFact() throws IOException, InterruptedException {
         python("retrieval", "with_graphiti.py", node.graph("graphiti"));
     }
 
     @Test
+    @LongTier
     void lightRagKeepsItsGraph() throws IOException, InterruptedException {
         python("retrieval", "with_lightrag.py", node.graph("rag"));
     }

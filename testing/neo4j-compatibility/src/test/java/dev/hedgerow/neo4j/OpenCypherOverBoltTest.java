@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.tck.Scenario;
 import dev.hedgerow.cypher.tck.TestSuite;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ import org.neo4j.driver.SessionConfig;
  * declare a procedure of their own cannot run on a server.
  */
 @Timeout(600)
-@SystemTier
+@LongTier
 final class OpenCypherOverBoltTest {
     private static final int GRAPHS = 4;
     private static final int WITH_PROCEDURES = 50;

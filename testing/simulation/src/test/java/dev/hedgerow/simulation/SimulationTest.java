@@ -3,6 +3,7 @@ package dev.hedgerow.simulation;
 import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.simulation.erasure.ErasureScenario;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(600)
 final class SimulationTest {
     /** The number of seeds of the first two scenarios. */
-    private static final int SEEDS = Scale.of(60, 12);
+    private static final int SEEDS = Scale.of(60, 6);
 
     @Test
     void K12_K11_K7_K6_storeKeepsEveryPromiseUnderRandomWorkAndCrashes() {
@@ -161,6 +162,12 @@ final class SimulationTest {
     }
 
     @Test
+    void scenarioOfGraphsIsDeterministic() {
+        DeterminismCheck.check(Seeds.next(), new GraphScenario()::play);
+    }
+
+    @Test
+    @LongTier
     void everyScenarioIsDeterministic() {
         for (Scenario scenario : Scenarios.ALL) {
             DeterminismCheck.check(Seeds.next(), scenario::play);

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Deadline;
@@ -196,6 +197,7 @@ class RandomQueriesTest {
 
     @ParameterizedTest
     @EnumSource(Mutant.class)
+    @LongTier
     void comparisonFindsMistake(Mutant mistake) {
         var random = new Random(seed);
         boolean found = false;

@@ -21,6 +21,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.StoreKind;
 import dev.hedgerow.graph.TestGraph;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -71,6 +72,7 @@ class LargeMergeTest {
     }
 
     @Test
+    @LongTier
     void G7_branchWithMoreRowsThanATransactionHoldsIsMergedAsOneCommit() {
         int count = 300_000;
         try (var test = new TestGraph(StoreKind.MEMORY, folder)) {

@@ -114,6 +114,7 @@ final class ArchivesTest {
     }
 
     @Test
+    @LongTier
     void everyRouteWorksOnAHibernatedGraph() throws IOException {
         try (var server = new LiveServer(folder)) {
             GraphTour tour = tour(server);
@@ -223,6 +224,7 @@ final class ArchivesTest {
     }
 
     @Test
+    @LongTier
     void backupOfAGraphIsIncrementalAndRepairsItsChunks() throws IOException {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
@@ -345,6 +347,7 @@ final class ArchivesTest {
     }
 
     @Test
+    @LongTier
     void cellIsRestoredFromABucketAfterItsDiskIsLost() throws Exception {
         var flags = new ArrayList<>(List.of("--archive-location", "s3://lake/archive"));
         try (var s3 = SeaweedFs.start(Files.createDirectory(folder.resolve("s3")))) {

@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.FileSearch;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.service.RowUseCases;
 import dev.hedgerow.service.UseCases;
@@ -298,7 +298,7 @@ final class AutomationTest {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void loadCanBeCancelledAndLargeMergeIsAnOperation() throws IOException {
         byte[] rows =
                 IntStream.range(0, 100_001)

@@ -5,6 +5,7 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.testsupport.Mutant;
@@ -355,6 +356,7 @@ class CellsTest {
     }
 
     @Test
+    @LongTier
     void staleRouteFailsWithoutTheCheckOfItsOwner(@TempDir Path classes) throws Exception {
         var mutant =
                 new Mutant(
@@ -374,6 +376,7 @@ class CellsTest {
     }
 
     @Test
+    @LongTier
     void clusterWithTlsIsACell() throws IOException {
         Path home = folder.resolve("secure");
         try (var secure =
@@ -421,6 +424,7 @@ class CellsTest {
     }
 
     @Test
+    @LongTier
     void oneStreamOfEventsCoversTwoCellsAndResumes() throws IOException {
         fleet.create("a", "east");
         fleet.create("b", "west");
@@ -576,6 +580,7 @@ class CellsTest {
     }
 
     @Test
+    @LongTier
     void cancelledDrainEndsTheMoveThatWaitsForABusyGraph() throws IOException {
         fleet.create("shop", "east");
         try (var upload = new Socket(InetAddress.getLoopbackAddress(), fleet.cell("east").port())) {

@@ -3,7 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.FileSearch;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -375,6 +375,7 @@ final class ErasureTest {
     }
 
     @Test
+    @LongTier
     void erasureThatWaitsForASchemaChangeOfItsGraphHoldsUpNoOtherGraph() throws IOException {
         try (var server = new LiveServer(folder)) {
             String schema = "node P { id: I64 @key  n: I64 %s }";
@@ -541,7 +542,7 @@ final class ErasureTest {
         }
     }
 
-    @SystemTier
+    @LongTier
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void G12_memberThatIsDownKeepsTheErasureOpenUntilItsFilesAreClean(boolean inOwnGroup)

@@ -4,6 +4,7 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -140,6 +141,7 @@ class FleetFaultsTest {
     }
 
     @Test
+    @LongTier
     void moveCanFailAlthoughTheControlCellOnceHadTheGraph() {
         fleet.create("shop", "control");
         west.ended(west.post("/v1/moves", Map.of("graph", "shop", "to", "east")).text("id"));

@@ -101,6 +101,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void snapshotAndLogGiveTheSameValuesOfEveryType() {
         String values =
                 """
@@ -129,6 +130,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void foreignKeysIgnorePaddingAndCaseAsInTheDatabase() {
         sql(
                 """
@@ -245,6 +247,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void sharedSlotKeepsTheLogOfAPausedGraph() {
         sql(ITEMS);
         FedGraph paused = follow("paused").act("pause");
@@ -311,6 +314,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void newColumnGrowsTheSchemaAndOtherChangesNeedAMigration() {
         sql(ITEMS);
         FedGraph graph = follow("g");
@@ -348,6 +352,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void lostSlotStartsARebuild() throws IOException {
         sql(ITEMS);
         follow("g");
@@ -364,6 +369,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void followerLetsTheServerStopAndContinuesAfterIt() throws IOException {
         sql(ITEMS);
         FedGraph graph = follow("g");
@@ -427,6 +433,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void mistakesHaveClearErrorsWithoutThePassword() throws IOException {
         sql(
                 ITEMS

@@ -13,6 +13,7 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -177,6 +178,7 @@ final class PartitionTest {
     }
 
     @Test
+    @LongTier
     void K13_nodesThatReachNoMajorityRefuseSoonAndRecoverWithoutARestart() {
         create(0, "majorities");
         network.isolate(0);
@@ -209,6 +211,7 @@ final class PartitionTest {
     }
 
     @Test
+    @LongTier
     void K14_leaderWithoutDiskSpaceLetsAnotherOneLeadAndContinuesWhenThereIsRoom() {
         create(0, "disks");
         var _ =
@@ -235,6 +238,7 @@ final class PartitionTest {
     }
 
     @Test
+    @LongTier
     void T6_nodeThatCannotConfirmTheOwnerNeitherAnswersNorHidesAnInvalidRequest() {
         var clients = new TableClients(cluster.nodes().getFirst());
         TableItems.createTable(clients.connect(cluster.nodes().getFirst()), "old", ENVIRONMENT);

@@ -9,7 +9,7 @@ import dev.hedgerow.api.Query;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.client.HedgerowClient;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.packagednode.PackagedCluster;
 import dev.hedgerow.packagednode.PackagedCommand;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The runbook for a cluster that has lost its majority, on packaged nodes. */
 @Timeout(400)
-@SystemTier
+@LongTier
 class RecoveryTest {
 
     private static final Environment ENVIRONMENT = Environment.system();

@@ -30,7 +30,7 @@ enum Tier {
     Optional<Duration> budget() {
         return switch (this) {
             case FAST -> Optional.of(Duration.ofMinutes(10));
-            case SYSTEM -> Optional.of(Duration.ofMinutes(43));
+            case SYSTEM -> Optional.of(Duration.ofMinutes(30));
             case ALL -> Optional.empty();
         };
     }

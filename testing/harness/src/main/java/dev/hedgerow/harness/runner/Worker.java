@@ -1,5 +1,7 @@
 package dev.hedgerow.harness.runner;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hedgerow.harness.runner.WorkerEvent.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -8,6 +10,8 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.platform.engine.DiscoverySelector;
@@ -26,6 +30,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class Worker {
     /** Keeps an event below the size up to which Linux writes to a pipe atomically. */
     private static final int DETAIL_MAX = 1_200;
+
+    private static final long SLOW_MILLIS = 500;
 
     private Worker() {}
 
@@ -55,11 +61,19 @@ final class Worker {
             request.filters(MethodFilter.includeMethodNamePatterns(Pattern.quote(selector)));
         }
         String simpleName = className.substring(className.lastIndexOf('.') + 1);
-        launcher.execute(request.build(), new Listener(simpleName, events));
+        launcher.execute(
+                request.build(), new Listener(simpleName, events, new ConcurrentHashMap<>()));
     }
 
-    private record Listener(String className, Consumer<WorkerEvent> events)
+    /** Reports outcomes as events, and prints the duration of each slow test to the class's log. */
+    private record Listener(
+            String className, Consumer<WorkerEvent> events, Map<TestIdentifier, Long> starts)
             implements TestExecutionListener {
+        @Override
+        public void executionStarted(TestIdentifier test) {
+            starts.put(test, System.nanoTime());
+        }
+
         @Override
         public void executionSkipped(TestIdentifier test, String reason) {
             report(Kind.SKIPPED, test, reason);
@@ -67,6 +81,10 @@ final class Worker {
 
         @Override
         public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            long millis = (System.nanoTime() - requireNonNull(starts.remove(test))) / 1_000_000;
+            if (millis >= SLOW_MILLIS && test.getSource().orElse(null) instanceof MethodSource) {
+                System.out.printf("took %.1f s: %s%n", millis / 1000.0, test.getDisplayName());
+            }
             switch (result.getStatus()) {
                 case SUCCESSFUL -> {
                     if (test.isTest()) {
