@@ -11,7 +11,7 @@ import dev.hedgerow.core.RowUseCases;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.FileSearch;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -298,7 +298,7 @@ final class AutomationTest {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void loadCanBeCancelledAndLargeMergeIsAnOperation() throws IOException {
         byte[] rows =
                 IntStream.range(0, 100_001)
