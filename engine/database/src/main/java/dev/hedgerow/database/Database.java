@@ -11,6 +11,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.FolderLock;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operations;

@@ -1,6 +1,8 @@
 package dev.hedgerow.database;
 
+import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

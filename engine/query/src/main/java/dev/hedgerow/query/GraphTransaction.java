@@ -9,6 +9,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryExecutor.Call;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;

@@ -1,6 +1,7 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.commit.IdempotencyTokens;
 import java.util.ArrayList;
 import java.util.List;

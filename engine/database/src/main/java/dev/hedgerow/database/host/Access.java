@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
 import java.util.Optional;

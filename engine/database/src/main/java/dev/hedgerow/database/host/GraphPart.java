@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
