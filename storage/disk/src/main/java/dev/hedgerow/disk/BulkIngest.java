@@ -11,7 +11,7 @@ public interface BulkIngest extends RunStorage, AutoCloseable {
      * Adds sorted rows without repeated keys to the map. They are durable when the method returns.
      * After a failure or a crash, the map can have any part of them.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException DISK_FULL or INPUT_OUTPUT
+     * @throws RuntimeException with the code DISK_FULL or INPUT_OUTPUT
      */
     void ingest(Iterator<KeyedBytes> ascending);
 
@@ -27,7 +27,7 @@ public interface BulkIngest extends RunStorage, AutoCloseable {
         /**
          * Adds rows. Their keys ascend and follow those of earlier calls.
          *
-         * @throws dev.hedgerow.kernel.HedgerowException DISK_FULL or INPUT_OUTPUT
+         * @throws RuntimeException with the code DISK_FULL or INPUT_OUTPUT
          */
         void add(List<KeyedBytes> ascending);
 

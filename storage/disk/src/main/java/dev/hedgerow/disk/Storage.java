@@ -48,9 +48,9 @@ public interface Storage extends AutoCloseable {
     /**
      * Writes a batch atomically. It is durable when the method returns.
      *
-     * @throws dev.hedgerow.kernel.HedgerowException DISK_FULL: the outcome is unknown until a later
-     *     write succeeds, and readable afterwards; INPUT_OUTPUT: the outcome is unknown until the
-     *     storage is opened again; CORRUPT: the storage is damaged, and every call fails
+     * @throws RuntimeException with the code DISK_FULL: the outcome is unknown until a later write
+     *     succeeds, and readable afterwards; INPUT_OUTPUT: the outcome is unknown until the storage
+     *     is opened again; CORRUPT: the storage is damaged, and every call fails
      */
     void write(Batch batch);
 
