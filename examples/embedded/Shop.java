@@ -11,7 +11,8 @@ import java.util.Map;
 void main(String[] arguments) {
     try (Database db = Database.open(Path.of(arguments[0]))) {
         if (db.graphs().contains("shop")) {
-            db.deleteGraph("shop");
+            IO.println("The shop exists already: name a new directory");
+            return;
         }
         Session main = db.createGraph("shop");
         main.run("CREATE CONSTRAINT FOR (p:Plant) REQUIRE p.name IS UNIQUE");

@@ -50,7 +50,7 @@ public final class NodeValue {
     public boolean equals(@Nullable Object other) {
         return other instanceof NodeValue node
                 && node.number == number
-                && (!isVirtual() || node.graph.equals(graph));
+                && (node.graph.equals(graph) || (!isVirtual() && node.id().equals(id())));
     }
 
     @Override

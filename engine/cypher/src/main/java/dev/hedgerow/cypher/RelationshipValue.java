@@ -57,7 +57,8 @@ public final class RelationshipValue {
     public boolean equals(@Nullable Object other) {
         return other instanceof RelationshipValue relationship
                 && relationship.number == number
-                && (!isVirtual() || relationship.graph.equals(graph));
+                && (relationship.graph.equals(graph)
+                        || (!isVirtual() && relationship.id().equals(id())));
     }
 
     @Override

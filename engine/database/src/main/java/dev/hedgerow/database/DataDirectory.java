@@ -7,6 +7,7 @@ import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphParts;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.fleet.LocalVolumes;
+import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -53,8 +54,11 @@ final class DataDirectory {
         Store store = null;
         try {
             requireStandalone(data);
+            Stream.of("store", "volumes", "libraries")
+                    .map(data::resolve)
+                    .forEach(PrivateFolders::make);
             prepare(data);
-            var _ = PrivateFolders.make(data.resolve("store"));
+
             store = Stores.open(data.resolve("store"), options.environment());
             return new Opened(lock, start(data, store, options));
         } catch (RuntimeException | Error e) {
@@ -136,6 +140,15 @@ final class DataDirectory {
                         CsvSource.NONE,
                         options.models());
         var engine = new Engine(store, cells, uploads, settings, environment);
+        engine.graphs()
+                .onUse(graph -> {
+                    if (store.transfers().isHidden(Graphs.keys(graph))) {
+                        throw HedgerowException.of(
+                                Failure.WRONG_STATE,
+                                "The graph %s is hibernated: wake it with a server, by 'hedgerow graph wake'"
+                                        .formatted(graph));
+                    }
+                });
         engine.parts().install(List.of());
         engine.start(identity, List.of(), 2);
         return engine;

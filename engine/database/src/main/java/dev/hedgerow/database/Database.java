@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
@@ -20,9 +21,11 @@ import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A graph database in a directory, in this process. It owns the store, the queries and the
@@ -41,12 +44,13 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class Database implements AutoCloseable {
     private static final int PAGE = 1_000;
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(30);
 
     private final Engine engine;
     private final Program program;
     private final Optional<FolderLock> lock;
     private final ReentrantLock closing = new ReentrantLock();
-    private boolean isClosed;
+    private @Nullable Shield<Boolean> closer;
 
     private Database(Engine engine, DatabaseOptions options, Optional<FolderLock> lock) {
         this.engine = engine;
@@ -68,7 +72,13 @@ public final class Database implements AutoCloseable {
      *     directory with other files, or that of a cluster or fleet; CORRUPT; INPUT_OUTPUT
      */
     public static Database open(Path directory, DatabaseOptions options) {
-        var opened = DataDirectory.open(directory.toAbsolutePath().normalize(), options);
+        Path data = directory.toAbsolutePath().normalize();
+        var opened =
+                new Shield<>(
+                                options.environment(),
+                                "database-open",
+                                () -> DataDirectory.open(data, options))
+                        .result();
         return new Database(opened.engine(), options, Optional.of(opened.lock()));
     }
 
@@ -224,7 +234,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Erases a node with its edges from every commit of every branch, and from all files.
+     * Erases a node with its edges from every commit of every branch, and from all files. That
+     * reads the whole history and rewrites the files of the graph.
      *
      * @param node {@code NodeKey.of("Person", "ann")}; in an open graph {@code NodeKey.of("Node",
      *     elementId)}
@@ -234,10 +245,19 @@ public final class Database implements AutoCloseable {
         return program.call(() -> {
             CatalogEntry entry = program.graph(graph).entry();
             String id = new Ids(engine.environment()).body();
-            return report(
-                    engine.store()
-                            .transact(tx ->
-                                    engine.erase().start(tx, entry, node, id, program.origin())));
+            ErasureReport report =
+                    report(
+                            engine.store()
+                                    .transact(tx ->
+                                            engine.erase()
+                                                    .start(tx, entry, node, id, program.origin())));
+            if (report.removed().getOrDefault("row versions", 0L) == 0) {
+                throw HedgerowException.of(
+                        Failure.ENTITY_NOT_FOUND,
+                        "No commit of '%s' had this node, so no row was erased. In an open graph, its key is its elementId()."
+                                .formatted(graph));
+            }
+            return report;
         });
     }
 
@@ -246,23 +266,40 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Cancels running statements, rolls open transactions back, and releases the directory.
-     * Background work continues at the next start. A further call does nothing.
+     * Cancels running statements, rolls open transactions back, and releases the directory, also on
+     * an interrupted thread. Background work continues at the next start. It can be called again.
+     *
+     * @throws HedgerowException WRONG_STATE after 30 seconds, if a view from {@link Session#graph}
+     *     is still being read. The directory is released when that is closed.
      */
     @Override
     public void close() {
+        Shield<Boolean> started;
         closing.lock();
         try {
-            if (!isClosed) {
-                isClosed = true;
-                program.close();
-                engine.stop();
-                engine.queries().search().close();
-                engine.store().close();
+            if (closer == null) {
+                closer = new Shield<>(engine.environment(), "database-close", this::release);
             }
+            started = closer;
         } finally {
-            lock.ifPresent(FolderLock::close);
             closing.unlock();
         }
+        if (!started.await(CLOSE_MAX)) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The database still closes. Close every GraphView that is open: the directory is released then.");
+        }
+        var _ = started.result();
+    }
+
+    private boolean release() {
+        try (var _ = engine.store();
+                var _ = engine.queries().search()) {
+            program.close();
+            engine.stop();
+        } finally {
+            lock.ifPresent(FolderLock::close);
+        }
+        return true;
     }
 }

@@ -5,16 +5,18 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
+import java.util.Objects;
 
 /**
  * The settings of an embedded {@link Database}. Start with {@link #DEFAULT}.
  *
- * @param graphBytes the heap for the columns and search indexes of graphs. Graphs that need more
- *     are mapped from files.
+ * @param graphBytes the heap for the columns and search indexes of graphs, at least 8 MiB. Graphs
+ *     that need more are read from files, which is slower.
  * @param workingBytes the heap for the rows that running statements sort, group and return; at
  *     least 1 MiB
  * @param threads how many statements compute at the same time; further ones take turns
- * @param timeout of a statement, with its waits for locks; from a millisecond to a day
+ * @param timeout of a statement, with its waits for locks; from a millisecond to a day. Commands
+ *     for indexes and constraints, migrations, merges and erasures have none.
  * @param actor the name in the history of the commits
  * @param models compute vectors for {@code @embed}. The program closes them after the database.
  * @param environment the clock, threads and randomness
@@ -28,6 +30,7 @@ public record DatabaseOptions(
         Models models,
         Environment environment) {
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+    private static final long GRAPH_BYTES_MIN = 8 << 20;
     private static final int ACTOR_MAX = 64;
 
     /**
@@ -36,7 +39,7 @@ public record DatabaseOptions(
      */
     public static final DatabaseOptions DEFAULT =
             new DatabaseOptions(
-                    Runtime.getRuntime().maxMemory() / 4,
+                    Math.max(GRAPH_BYTES_MIN, Runtime.getRuntime().maxMemory() / 4),
                     Runtime.getRuntime().maxMemory() / 8,
                     Runtime.getRuntime().availableProcessors(),
                     TIMEOUT_MAX,
@@ -48,7 +51,9 @@ public record DatabaseOptions(
      * @throws HedgerowException INVALID_CONFIGURATION for a value outside of its range
      */
     public DatabaseOptions {
-        require(graphBytes > 0, "graphBytes must be positive");
+        Objects.requireNonNull(models, "models");
+        Objects.requireNonNull(environment, "environment");
+        require(graphBytes >= GRAPH_BYTES_MIN, "graphBytes must be at least 8 MiB");
         require(workingBytes >= 1 << 20, "workingBytes must be at least 1 MiB");
         require(threads > 0, "threads must be positive");
         require(

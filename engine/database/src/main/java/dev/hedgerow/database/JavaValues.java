@@ -5,8 +5,11 @@ import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.Blob;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -33,7 +36,13 @@ final class JavaValues {
 
     static Map<String, @Nullable Object> parameters(Map<String, ? extends @Nullable Object> given) {
         var all = new LinkedHashMap<String, @Nullable Object>();
-        given.forEach((name, value) -> all.put(name, of(name, value, 0)));
+        given.forEach((name, value) -> {
+            try {
+                all.put(name, of(name, value, 0));
+            } catch (DateTimeException | ArithmeticException _) {
+                throw invalid(name, "has a value that is out of range");
+            }
+        });
         return all;
     }
 
@@ -58,6 +67,9 @@ final class JavaValues {
                     VectorValue _ ->
                     value;
             case Integer _, Short _, Byte _ -> ((Number) value).longValue();
+            case BigInteger number -> number.longValueExact();
+            case byte[] bytes -> new Blob(bytes.clone());
+            case Blob _ -> value;
             case Float number -> number.doubleValue();
             case Character _, UUID _ -> value.toString();
             case Instant time -> time.atZone(ZoneOffset.UTC);

@@ -65,6 +65,10 @@ final class Program implements Access {
         count(1);
         try {
             requireOpen();
+            if (Thread.currentThread().isInterrupted()) {
+                throw HedgerowException.of(
+                        Failure.CANCELLED, "The thread is interrupted; nothing was done");
+            }
             return work.get();
         } finally {
             count(-1);
@@ -110,10 +114,18 @@ final class Program implements Access {
 
     /** Waits for an operation, and fails as it has. */
     Operation await(OperationId id) {
-        Operation operation = engine.operations().await(id, POLL);
-        while (!operation.state().ended()) {
-            requireOpen();
-            operation = engine.operations().await(id, POLL);
+        Operation operation;
+        try {
+            do {
+                requireOpen();
+                operation = engine.operations().await(id, POLL);
+            } while (!operation.state().ended());
+        } catch (HedgerowException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    e.failure(),
+                    "The wait for the operation %s has ended: %s. The operation continues, if necessary at the next start."
+                            .formatted(id, e.failure().sentence()));
         }
         if (operation.state() != State.SUCCEEDED) {
             throw operation

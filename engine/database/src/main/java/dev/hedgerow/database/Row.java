@@ -4,16 +4,19 @@ import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A row of a {@link Result}. Values are null, {@code Boolean}, {@code Long}, {@code Double}, {@code
  * BigDecimal}, {@code String}, {@code List}, {@code Map}, the types of {@code java.time}, and
  * {@link NodeValue}, {@link RelationshipValue}, {@link PathValue}, {@link DurationValue} and their
- * siblings. Nodes and relationships keep the version of the graph in memory that they are from.
+ * siblings. Nodes and relationships keep the version of the graph in memory that they are from. To
+ * recognize one in another result, compare its {@code id()}.
  *
  * <p>The typed methods fail with INVALID_REQUEST for an unknown column, for null, and for a value
  * of another type.
@@ -68,6 +71,14 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
 
     public List<?> list(String column) {
         return get(column, List.class);
+    }
+
+    /** A vector of a typed graph, or a list of numbers. */
+    public float[] vector(String column) {
+        float[] coordinates = VectorValue.coordinates(get(column));
+        return coordinates != null
+                ? coordinates
+                : Objects.requireNonNull(VectorValue.coordinates(get(column, VectorValue.class)));
     }
 
     public NodeValue node(String column) {

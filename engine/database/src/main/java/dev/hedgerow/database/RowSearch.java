@@ -96,6 +96,11 @@ public final class RowSearch {
             Duration timeout) {
         public RankRequest {
             types = List.copyOf(types);
+            if (limit < 1) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "The limit of a search is at least 1, not " + limit);
+            }
         }
     }
 

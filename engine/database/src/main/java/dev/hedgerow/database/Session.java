@@ -6,12 +6,16 @@ import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.HybridSearch;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.SchemaMigrationResult;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
@@ -21,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * It holds no resources, and needs no closing. Thread-safe.
  *
  * <p>Parameters are null, booleans, numbers, strings, {@code UUID}s (as strings), values of {@code
- * java.time}, and arrays, collections and maps of those. {@link Row} has the types of results.
+ * java.time}, and arrays, collections and maps of those. {@link Row} has the types of results. A
+ * {@code byte[]} is a {@code Blob}. In a typed graph, a time has at most microseconds.
  */
 public final class Session {
     private static final int PAGE = 1_000;
@@ -41,12 +47,28 @@ public final class Session {
     private final Engine engine;
     private final Graph graph;
     private final ViewAddress at;
+    private final Optional<String> message;
 
     Session(Program program, Graph graph, ViewAddress at) {
+        this(program, graph, at, Optional.empty());
+    }
+
+    private Session(Program program, Graph graph, ViewAddress at, Optional<String> message) {
+        this.message = message;
         this.program = program;
         this.engine = program.engine();
         this.graph = graph;
         this.at = at;
+    }
+
+    /**
+     * The same address, with a message for the commits that change rows: who has done what, and
+     * why. Without one, that is the first statement that writes, without its values.
+     *
+     * @param text at most 4,096 characters
+     */
+    public Session withMessage(String text) {
+        return new Session(program, graph, at, Optional.of(text));
     }
 
     /** {@link #run(String, Map)} without parameters. */
@@ -72,7 +94,7 @@ public final class Session {
     /**
      * Like {@link #run(String, Map)}, but passes the rows on while the statement runs, on the
      * calling thread. A result of any size needs little memory. An exception of the consumer ends
-     * it.
+     * it, but a statement that writes has committed before its first row.
      *
      * @return the columns, counters and commit, without rows
      */
@@ -105,7 +127,7 @@ public final class Session {
                         isAutoCommit,
                         false,
                         isSerializable,
-                        Optional.empty(),
+                        message,
                         Optional.empty(),
                         new Cancellation());
         return call(() ->
@@ -129,10 +151,25 @@ public final class Session {
      * @throws HedgerowException INVALID_REQUEST if the graph has no such index
      */
     public RowSearch.RankedHits search(String text, int limit) {
+        return search(text, new float[0], limit);
+    }
+
+    /**
+     * {@link #search(String, int)} with a vector that the program has computed.
+     *
+     * @param text empty to search only by the vector
+     */
+    public RowSearch.RankedHits search(String text, float[] vector, int limit) {
+        if (text.isBlank() && vector.length == 0) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST, "A search needs a text or a vector");
+        }
+        List<Double> coordinates =
+                IntStream.range(0, vector.length).mapToObj(i -> (double) vector[i]).toList();
         return search(
                 new RowSearch.RankRequest(
                         text,
-                        new RowSearch.VectorSource(List.of(), Optional.empty()),
+                        new RowSearch.VectorSource(coordinates, Optional.empty()),
                         new RowSearch.Weights(1, 1),
                         List.of(),
                         limit,
@@ -140,7 +177,7 @@ public final class Session {
                         program.timeout()));
     }
 
-    /** {@link #search(String, int)} with a vector, weights, or only for some types. */
+    /** {@link #search(String, int)} with weights, a model, or only for some types. */
     public RowSearch.RankedHits search(RowSearch.RankRequest request) {
         return call(
                 () -> HybridSearch.run(engine.queries(), graph, at, request, program.account()));
@@ -156,19 +193,27 @@ public final class Session {
     }
 
     /**
+     * The steps that {@link #applySchema} would take, each with the rows that prevent it. Writes
+     * nothing.
+     */
+    public List<SchemaMigrationResult.Assessment> planSchema(String schema) {
+        return call(() ->
+                graph.planSchema(branch(), Schemas.parse("schema", schema), SAMPLED_ROWS).steps());
+    }
+
+    /**
      * Migrates the branch to a schema, as one commit, and returns when its indexes are filled.
      * Readers and writers continue meanwhile. The history keeps what the schema drops.
      *
-     * @param schema the complete text, in the schema language
+     * @param schema the complete text, in the schema language. <b>What it lacks is dropped:</b>
+     *     start from {@link #schema}, and look at {@link #planSchema}.
      * @throws HedgerowException SCHEMA_INVALID, with the rows that prevent the migration
      */
     public void applySchema(String schema) {
         var _ =
                 call(() -> {
                     String branch = branch();
-                    var steps =
-                            graph.planSchema(branch, Schemas.parse("schema", schema), SAMPLED_ROWS)
-                                    .steps();
+                    var steps = planSchema(schema);
                     ApplySchema.requirePossible(graph.entry().name(), steps);
                     var request =
                             new ApplySchema.Request(
@@ -195,6 +240,30 @@ public final class Session {
         return new Session(program, graph, new ViewAddress.Head(name));
     }
 
+    /**
+     * Names the state at this address for ever: {@code db.session("shop@" + name)} reads it.
+     *
+     * @throws HedgerowException ALREADY_EXISTS
+     */
+    public Branch.Tag createTag(String name) {
+        return call(() ->
+                graph.tag(
+                        engine.store()
+                                .transact(tx -> {
+                                    graph.createTag(
+                                            tx,
+                                            CreateBranch.of(name, actor()).from(at),
+                                            message.orElse(""),
+                                            Engine.TAGS);
+                                    return name;
+                                })));
+    }
+
+    /** The newest commits of the branch, the newest first. */
+    public List<Commit> log(int limit) {
+        return call(() -> graph.log(branch(), Optional.empty(), limit));
+    }
+
     /** The names of all branches of the graph, in their order. */
     public List<String> branches() {
         return call(() ->
@@ -210,7 +279,8 @@ public final class Session {
     /**
      * Deletes a branch of the graph. Its open transactions fail.
      *
-     * @throws HedgerowException BRANCH_NOT_FOUND; INVALID_REQUEST for main
+     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE for main, and for a branch that has
+     *     branches
      */
     public void deleteBranch(String name) {
         var _ =
@@ -247,15 +317,38 @@ public final class Session {
                         program.origin(),
                         program.account(),
                         graph,
-                        options.apply(MergeRequest.of(from, branch(), actor())),
+                        options.apply(
+                                MergeRequest.of(from, branch(), actor())
+                                        .message(message.orElse(""))),
                         _ -> program.requireOpen()));
     }
 
     /**
-     * The graph, for all that needs no Cypher: history, differences, tags, reverts and bulk loads.
+     * The graph, for all that needs no Cypher: differences, the history of a node, reverts and bulk
+     * loads. Close its views before the database.
      */
     public Graph graph() {
         return call(() -> graph);
+    }
+
+    /**
+     * Resolves the conflicts of the kind DUPLICATE, where this branch and another one of an open
+     * graph have each created a node with the same unique value. This branch's node becomes the
+     * other one's, with its relationships, so that a merge can follow.
+     */
+    public WriteOutcome.Committed unify(String into) {
+        return call(() ->
+                engine.unify(
+                        program.account(),
+                        graph,
+                        into,
+                        new WriteRequest(
+                                branch(),
+                                List.of(),
+                                Optional.empty(),
+                                message.orElse("Unify duplicates with " + into),
+                                actor(),
+                                Optional.empty())));
     }
 
     private String actor() {

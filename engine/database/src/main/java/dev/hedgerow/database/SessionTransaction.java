@@ -9,6 +9,7 @@ import dev.hedgerow.query.QueryStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -66,6 +67,8 @@ public final class SessionTransaction implements AutoCloseable {
     /** See {@link Session#stream}. The consumer cannot use this transaction. */
     public Result stream(
             String cypher, Map<String, ? extends @Nullable Object> parameters, Consumer<Row> rows) {
+        Objects.requireNonNull(cypher, "cypher");
+        Objects.requireNonNull(rows, "rows");
         return step(() -> {
             var statement =
                     transaction.run(cypher, JavaValues.parameters(parameters), program.timeout());
@@ -83,10 +86,24 @@ public final class SessionTransaction implements AutoCloseable {
         });
     }
 
+    /** Carries the program's exception through the engine, which would take some for its own. */
+    private static final class ConsumerFailure extends RuntimeException {
+        private final RuntimeException own;
+
+        ConsumerFailure(RuntimeException own) {
+            super(null, own, false, false);
+            this.own = own;
+        }
+    }
+
     private static void send(
             List<String> columns, List<List<@Nullable Object>> page, Consumer<Row> rows) {
         for (List<@Nullable Object> values : page) {
-            rows.accept(new Row(columns, values));
+            try {
+                rows.accept(new Row(columns, values));
+            } catch (RuntimeException e) {
+                throw new ConsumerFailure(e);
+            }
         }
     }
 
@@ -114,6 +131,9 @@ public final class SessionTransaction implements AutoCloseable {
         isRunning = true;
         try {
             return program.call(work);
+        } catch (ConsumerFailure e) {
+            end();
+            throw e.own;
         } catch (RuntimeException | Error e) {
             end();
             throw e;

@@ -4,6 +4,9 @@ import static dev.hedgerow.database.Failures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
@@ -133,6 +136,36 @@ final class LifeCycleTest {
         try (Database again = Database.open(folder)) {
             assertThat(again.session("shop").run("MATCH (n) RETURN n").rows()).isEmpty();
         }
+    }
+
+    @Test
+    void interruptedThreadBeginsNothingButOpensAndCloses() {
+        try (Database db = Database.open(folder)) {
+            db.createGraph("shop");
+            Thread.currentThread().interrupt();
+            assertFails(Failure.CANCELLED, () -> db.eraseGraph("shop"));
+        }
+        try (Database db = Database.open(folder)) {
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(db.graphs()).containsExactly("shop");
+        }
+    }
+
+    @Test
+    @LongTier
+    void closeGivesUpWaitingForAViewAndEndsWithIt() {
+        Database db = Database.open(folder);
+        Session shop = db.createGraph("shop", "node Item { id: I64 @key }");
+        shop.run("UNWIND range(1, 5000) AS i CREATE (:Item {id: i})");
+        try (GraphView view = shop.graph().view(ViewAddress.MAIN)) {
+            assertThat(view.nodes(view.schema().node("Item").orElseThrow()).iterator().next())
+                    .isNotNull();
+
+            assertFails(Failure.WRONG_STATE, db::close);
+        }
+        db.close();
+
+        Database.open(folder).close();
     }
 
     /** What a leak would increase. */

@@ -2,14 +2,17 @@ package dev.hedgerow.database;
 
 import static dev.hedgerow.database.Failures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.schema.Blob;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -270,5 +273,89 @@ final class SessionTest {
             }
         }
         return found;
+    }
+
+    @Test
+    void exceptionOfAConsumerReachesTheCallerUnchanged() {
+        var own = new ArithmeticException("mine");
+
+        assertThatThrownBy(() ->
+                        db.createGraph("shop").stream(
+                                "UNWIND range(1, 5000) AS i RETURN i",
+                                Map.of(),
+                                _ -> {
+                                    throw own;
+                                }))
+                .isSameAs(own);
+    }
+
+    @Test
+    void differentNodesAtTheSamePositionOfTwoGraphsAreNotEqual() {
+        String create = "CREATE (n)-[r:R]->() RETURN n, r";
+
+        Row one = db.createGraph("one").run(create).single();
+        Row other = db.createGraph("other").run(create).single();
+
+        assertThat(one.node("n").number()).isEqualTo(other.node("n").number());
+
+        assertThat(one.node("n")).isNotEqualTo(other.node("n"));
+        assertThat(one.relationship("r")).isNotEqualTo(other.relationship("r"));
+    }
+
+    @Test
+    void nameCannotPassForTheIdOfAnotherGraph() {
+        String id = db.createGraph("victim").graph().id().value();
+
+        assertFails(Failure.INVALID_REQUEST, () -> db.createGraph(id));
+    }
+
+    @Test
+    void erasureOfAnUnknownNodeIsNoSuccess() {
+        db.createGraph("shop").run("CREATE ()");
+
+        assertFails(
+                Failure.ENTITY_NOT_FOUND,
+                () ->
+                        db.eraseNode(
+                                "shop", EntityKey.NodeKey.of("Node", new UUID(1, 2).toString())));
+    }
+
+    @Test
+    void duplicatesOfTwoBranchesMergeAfterTheyAreUnified() {
+        Session main = db.createGraph("shop");
+        main.run("CREATE CONSTRAINT FOR (c:Customer) REQUIRE c.id IS UNIQUE");
+        Session trial = main.createBranch("trial");
+        main.withMessage("Ann has called").run("CREATE (c:Customer) SET c.id = 1");
+        trial.run("CREATE (c:Customer)-[:BUYS]->()");
+        trial.run("MATCH (c:Customer) SET c.id = 1");
+        main.createTag("before");
+        assertThat(main.log(1)).extracting(Commit::message).containsExactly("Ann has called");
+        assertThat(main.merge("trial")).isInstanceOf(MergeOutcome.Conflicts.class);
+
+        trial.unify("main");
+
+        assertThat(main.merge("trial")).isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(count(main)).isEqualTo(2);
+        assertThat(count(db.session("shop@before"))).isEqualTo(1);
+    }
+
+    @Test
+    void typedGraphTakesBytesAndSearchesByAVector() {
+        Session notes =
+                db.createGraph(
+                        "notes",
+                        "node Note { id: I64 @key  raw: Blob  v: Vector(2) @index(metric: cosine) }");
+        for (int id = 0; id < 2; id++) {
+            notes.run(
+                    "CREATE (:Note {id: $id, raw: $raw, v: $v})",
+                    Map.of("id", id, "raw", new byte[] {1, 2}, "v", new float[] {id, 1 - id}));
+        }
+
+        Row row = notes.run("MATCH (n {id: 1}) RETURN n.raw AS raw, n.v AS v").single();
+
+        assertThat(row.get("raw", Blob.class).bytes()).containsExactly(1, 2);
+        assertThat(notes.search("", row.vector("v"), 1).hits())
+                .extracting(hit -> ((NodeValue) hit.entity()).property("id"))
+                .containsExactly(1L);
     }
 }

@@ -32,9 +32,6 @@ public final class BranchUseCases {
     /** The maximum number of branches whose changes are signalled. */
     private static final int WATCHED_MAX = 1_000;
 
-    /** Every merge reads the rows of all tags. */
-    private static final Branch.Quota TAGS = new Branch.Quota(10_000, 5_000);
-
     private final Engine engine;
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
@@ -207,7 +204,7 @@ public final class BranchUseCases {
                                 key,
                                 "tag %s %s %s\n%s".formatted(open.id(), name, at, message),
                                 tx -> {
-                                    open.createTag(tx, request, message, TAGS);
+                                    open.createTag(tx, request, message, Engine.TAGS);
                                     return name;
                                 });
         return open.tag(name);

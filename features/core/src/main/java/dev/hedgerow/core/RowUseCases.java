@@ -28,7 +28,6 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.Queries.WriteAttempt;
@@ -324,14 +323,7 @@ public final class RowUseCases {
                         message.orElse("Unify duplicates with " + into),
                         principal.actor(),
                         idempotency(principal, key));
-        return RowViews.written(
-                open,
-                from,
-                engine.charged(
-                        principal.account(),
-                        () ->
-                                Unification.commit(
-                                        open, into, request, new Ids(engine.environment()))));
+        return RowViews.written(open, from, engine.unify(principal.account(), open, into, request));
     }
 
     /** The commits before the given one that changed a node, newest first. */

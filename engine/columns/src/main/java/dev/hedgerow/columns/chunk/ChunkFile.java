@@ -2,11 +2,12 @@ package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
 
@@ -25,7 +26,11 @@ public final class ChunkFile {
     private final ChunkCache cache;
 
     /** Open until no version refers to this object. */
-    private final FileChannel channel;
+    /** No {@code FileChannel}, which the interrupt of one reader or writer would close for all. */
+    private final RandomAccessFile file;
+
+    /** Guards the position of the file. */
+    private final ReentrantLock cursor = new ReentrantLock();
 
     private final ReentrantLock lock = new ReentrantLock();
     private ByteBuffer buffer = ByteBuffer.allocate(0);
@@ -35,10 +40,10 @@ public final class ChunkFile {
     /** The size with the first directory, or 0. */
     private volatile long complete;
 
-    private ChunkFile(Path path, ChunkCache cache, FileChannel channel, long size) {
+    private ChunkFile(Path path, ChunkCache cache, RandomAccessFile file, long size) {
         this.path = path;
         this.cache = cache;
-        this.channel = channel;
+        this.file = file;
         this.written = size;
         this.complete = size;
     }
@@ -50,14 +55,9 @@ public final class ChunkFile {
      */
     public static ChunkFile create(Path path, ChunkCache cache) {
         try {
-            FileChannel channel =
-                    FileChannel.open(
-                            path,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
-                            StandardOpenOption.READ,
-                            StandardOpenOption.WRITE);
-            return new ChunkFile(path, cache, channel, 0);
+            var file = new RandomAccessFile(path.toFile(), "rw");
+            file.setLength(0);
+            return new ChunkFile(path, cache, file, 0);
         } catch (IOException e) {
             throw failed(e, path);
         }
@@ -66,9 +66,8 @@ public final class ChunkFile {
     /** Opens a file that has a directory. */
     public static ChunkFile open(Path path, ChunkCache cache) {
         try {
-            FileChannel channel =
-                    FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            return new ChunkFile(path, cache, channel, channel.size());
+            long size = Files.size(path);
+            return new ChunkFile(path, cache, new RandomAccessFile(path.toFile(), "rw"), size);
         } catch (IOException e) {
             throw failed(e, path);
         }
@@ -138,14 +137,17 @@ public final class ChunkFile {
     }
 
     private void write(ByteBuffer bytes) {
+        cursor.lock();
         try {
-            long position = written;
-            while (bytes.hasRemaining()) {
-                position += channel.write(bytes, position);
-            }
-            written = position;
+            int length = bytes.remaining();
+            file.seek(written);
+            file.write(bytes.array(), bytes.arrayOffset() + bytes.position(), length);
+            bytes.position(bytes.limit());
+            written = file.getFilePointer();
         } catch (IOException e) {
             throw failed(e, path);
+        } finally {
+            cursor.unlock();
         }
     }
 
@@ -176,19 +178,21 @@ public final class ChunkFile {
     }
 
     private ByteBuffer read(long position, int length) {
-        ByteBuffer bytes = ByteBuffer.allocate(length);
+        var bytes = new byte[length];
+        cursor.lock();
         try {
-            while (bytes.hasRemaining()) {
-                if (channel.read(bytes, position + bytes.position()) < 0) {
-                    throw damaged();
-                }
-            }
+            file.seek(position);
+            file.readFully(bytes);
+        } catch (EOFException _) {
+            throw damaged();
         } catch (IOException e) {
-            // the version is read again, because a closed channel or a bad sector would not recover
+            // the version is read again, because a bad sector would not recover
             damaged = true;
             throw failed(e, path);
+        } finally {
+            cursor.unlock();
         }
-        return bytes.flip();
+        return ByteBuffer.wrap(bytes);
     }
 
     static int checksum(ByteBuffer bytes) {
@@ -209,7 +213,7 @@ public final class ChunkFile {
             append(trailer.flip());
             flush();
             buffer = ByteBuffer.allocate(0);
-            channel.force(true);
+            file.getFD().sync();
             complete = complete == 0 ? written : complete;
         } catch (IOException e) {
             throw failed(e, path);

@@ -2,6 +2,7 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.cells.Cells;
 import dev.hedgerow.columns.CypherExpressions;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -9,9 +10,12 @@ import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
@@ -32,6 +36,9 @@ import java.util.function.Supplier;
  * {@linkplain #parts parts} of its features, and then {@linkplain #start starts} it. Thread-safe.
  */
 public final class Engine {
+    /** Every merge reads the rows of all tags. */
+    public static final Branch.Quota TAGS = new Branch.Quota(10_000, 5_000);
+
     private static final Duration OPERATIONS_GRACE = Duration.ofSeconds(5);
 
     private final Store store;
@@ -213,5 +220,12 @@ public final class Engine {
     public void freeBranch(Graph graph, String branch) {
         queries.drop(graph.id(), branch);
         graph.purgeDeletedBranches();
+    }
+
+    /** Merges the duplicates of a branch with their counterparts in another one, as one commit. */
+    public WriteOutcome.Committed unify(
+            String account, Graph graph, String into, WriteRequest request) {
+        return charged(
+                account, () -> Unification.commit(graph, into, request, new Ids(environment)));
     }
 }

@@ -115,7 +115,7 @@ public final class GraphParts {
         if (!areComplete()) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "Only a server can %s in this directory, because one has kept its %s there: use 'hedgerow up'"
+                    "Only a server can %s in this directory, because one has run on it, and can have rows about the graph (%s): use 'hedgerow up'"
                             .formatted(action, String.join(", ", absent)));
         }
     }

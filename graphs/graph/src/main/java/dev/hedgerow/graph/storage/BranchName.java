@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,12 @@ public final class BranchName {
     }
 
     public static String checked(String what, String name) {
+        if (what.equals("graph") && GraphId.matches(name)) {
+            // wherever a name or an id is accepted, it would mean the graph with this id
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "'%s' has the form of a graph id: choose another name".formatted(name));
+        }
         boolean commit = CommitTimestamp.parse(name).isPresent();
         if (commit || !NAME.matcher(name).matches()) {
             String reason =

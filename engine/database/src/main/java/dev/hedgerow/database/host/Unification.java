@@ -1,4 +1,4 @@
-package dev.hedgerow.core;
+package dev.hedgerow.database.host;
 
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
