@@ -25,8 +25,10 @@ public final class ChunkFile {
     private final Path path;
     private final ChunkCache cache;
 
-    /** Open until no version refers to this object. */
-    /** No {@code FileChannel}, which the interrupt of one reader or writer would close for all. */
+    /**
+     * Open until no version refers to this object. No {@code FileChannel}, which the interrupt of
+     * one reader or writer would close for all.
+     */
     private final RandomAccessFile file;
 
     /** Guards the position of the file. */
