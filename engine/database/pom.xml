@@ -16,6 +16,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cells</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
@@ -24,7 +25,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>query</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId><type>test-jar</type><scope>test</scope></dependency>

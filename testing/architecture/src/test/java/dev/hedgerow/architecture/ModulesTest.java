@@ -76,6 +76,7 @@ final class ModulesTest {
                             "database",
                             Set.of(
                                     "kernel",
+                                    "files",
                                     "store",
                                     "search",
                                     "operations",
