@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
@@ -226,11 +227,13 @@ final class LifeCycleTest {
                 db.session("shop").run("MATCH (c:Counter) SET c.n = c.n + 1");
             }
         }
+        // some end with their next pause
+        Eventually.holds(() -> assertThat(alive).hasValue(0));
         var memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
         try (var files = Files.walk(folder)) {
             return new Usage(
-                    alive.get() + (long) ManagementFactory.getThreadMXBean().getThreadCount(),
+                    ManagementFactory.getThreadMXBean().getThreadCount(),
                     ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class)
                             .getOpenFileDescriptorCount(),
                     memory.getHeapMemoryUsage().getUsed(),

@@ -2,12 +2,11 @@ package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
 
@@ -25,14 +24,8 @@ public final class ChunkFile {
     private final Path path;
     private final ChunkCache cache;
 
-    /**
-     * Open until no version refers to this object. No {@code FileChannel}, which the interrupt of
-     * one reader or writer would close for all.
-     */
-    private final RandomAccessFile file;
-
-    /** Guards the position of the file. */
-    private final ReentrantLock cursor = new ReentrantLock();
+    /** Open until no version refers to this object. */
+    private final FileChannel channel;
 
     private final ReentrantLock lock = new ReentrantLock();
     private ByteBuffer buffer = ByteBuffer.allocate(0);
@@ -42,10 +35,10 @@ public final class ChunkFile {
     /** The size with the first directory, or 0. */
     private volatile long complete;
 
-    private ChunkFile(Path path, ChunkCache cache, RandomAccessFile file, long size) {
+    private ChunkFile(Path path, ChunkCache cache, FileChannel channel, long size) {
         this.path = path;
         this.cache = cache;
-        this.file = file;
+        this.channel = channel;
         this.written = size;
         this.complete = size;
     }
@@ -57,9 +50,14 @@ public final class ChunkFile {
      */
     public static ChunkFile create(Path path, ChunkCache cache) {
         try {
-            var file = new RandomAccessFile(path.toFile(), "rw");
-            file.setLength(0);
-            return new ChunkFile(path, cache, file, 0);
+            FileChannel channel =
+                    FileChannel.open(
+                            path,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.READ,
+                            StandardOpenOption.WRITE);
+            return new ChunkFile(path, cache, channel, 0);
         } catch (IOException e) {
             throw failed(e, path);
         }
@@ -68,8 +66,9 @@ public final class ChunkFile {
     /** Opens a file that has a directory. */
     public static ChunkFile open(Path path, ChunkCache cache) {
         try {
-            long size = Files.size(path);
-            return new ChunkFile(path, cache, new RandomAccessFile(path.toFile(), "rw"), size);
+            FileChannel channel =
+                    FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            return new ChunkFile(path, cache, channel, channel.size());
         } catch (IOException e) {
             throw failed(e, path);
         }
@@ -139,18 +138,15 @@ public final class ChunkFile {
     }
 
     private void write(ByteBuffer bytes) {
-        cursor.lock();
-        try {
-            int length = bytes.remaining();
-            file.seek(written);
-            file.write(bytes.array(), bytes.arrayOffset() + bytes.position(), length);
-            bytes.position(bytes.limit());
-            written = file.getFilePointer();
-        } catch (IOException e) {
-            throw failed(e, path);
-        } finally {
-            cursor.unlock();
-        }
+        use(
+                false,
+                () -> {
+                    long position = written;
+                    while (bytes.hasRemaining()) {
+                        position += channel.write(bytes, position);
+                    }
+                    written = position;
+                });
     }
 
     private void flush() {
@@ -180,21 +176,42 @@ public final class ChunkFile {
     }
 
     private ByteBuffer read(long position, int length) {
-        var bytes = new byte[length];
-        cursor.lock();
+        ByteBuffer bytes = ByteBuffer.allocate(length);
+        use(
+                true,
+                () -> {
+                    while (bytes.hasRemaining()) {
+                        if (channel.read(bytes, position + bytes.position()) < 0) {
+                            throw damaged();
+                        }
+                    }
+                });
+        return bytes.flip();
+    }
+
+    private interface Transfer {
+        void run() throws IOException;
+    }
+
+    /**
+     * An interrupt closes the channel for all threads. One that is pending is put off; after one
+     * that comes meanwhile, as after a bad sector, the version is read again.
+     */
+    private void use(boolean isRead, Transfer transfer) {
+        boolean wasInterrupted = Thread.interrupted();
         try {
-            file.seek(position);
-            file.readFully(bytes);
-        } catch (EOFException _) {
-            throw damaged();
+            transfer.run();
         } catch (IOException e) {
-            // the version is read again, because a bad sector would not recover
-            damaged = true;
+            // a full disk leaves the file readable
+            if (isRead || !channel.isOpen()) {
+                damaged = true;
+            }
             throw failed(e, path);
         } finally {
-            cursor.unlock();
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
-        return ByteBuffer.wrap(bytes);
     }
 
     static int checksum(ByteBuffer bytes) {
@@ -215,10 +232,8 @@ public final class ChunkFile {
             append(trailer.flip());
             flush();
             buffer = ByteBuffer.allocate(0);
-            file.getFD().sync();
+            use(false, () -> channel.force(true));
             complete = complete == 0 ? written : complete;
-        } catch (IOException e) {
-            throw failed(e, path);
         } finally {
             lock.unlock();
         }
