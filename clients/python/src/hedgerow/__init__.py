@@ -22,6 +22,7 @@ from .errors import (
     UnavailableError,
 )
 from .graph import Graph
+from .local import LocalClient, open
 from .models import (
     ArchivedBackup,
     Branch,
@@ -79,6 +80,7 @@ __all__ = [
     "Import",
     "InvalidDataError",
     "InvalidRequestError",
+    "LocalClient",
     "Lock",
     "MergeConflictError",
     "MergePreview",
@@ -114,4 +116,5 @@ __all__ = [
     "Violation",
     "Webhook",
     "connect",
+    "open",
 ]

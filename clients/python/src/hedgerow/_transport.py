@@ -87,17 +87,30 @@ class Transport:
     several. So a write happens once.
     """
 
-    def __init__(self, address: Address, retry_seconds: float) -> None:
+    def __init__(
+        self,
+        address: Address,
+        retry_seconds: float,
+        locate: Callable[[bool], Address] | None = None,
+    ) -> None:
+        """``locate`` is asked before each attempt. It learns whether an earlier one was lost."""
         self.address = address
+        self._locate = locate
         self._retry_seconds = retry_seconds
         self._node = 0
         self._reached = False
+        self.reconnect()
+
+    def reconnect(self) -> None:
+        """Uses new connections from now on, as the child of a fork must."""
+        address = self.address
         headers = {"User-Agent": "hedgerow-python"}
         if address.token:
             headers["Authorization"] = f"Bearer {address.token}"
         # A query can take minutes without a byte, so only a dead connection ends the wait.
         self._http = httpx.Client(
             headers=headers,
+            trust_env=self._locate is None,
             timeout=httpx.Timeout(None, connect=5),
             transport=httpx.HTTPTransport(verify=context(address), socket_options=_keep_alive()),
         )
@@ -131,6 +144,13 @@ class Transport:
         unknown: HedgerowError | None = None  # of a write that may have had an effect
         while True:
             tried += 1
+            if self._locate:
+                try:
+                    self.address = self._locate(was_lost)
+                except HedgerowError as error:
+                    if unknown:
+                        error.took_effect, error.key = None, call.key
+                    raise
             node = self._node
             url = self.address.urls[node % len(self.address.urls)]
             try:

@@ -9,7 +9,7 @@ from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
 from types import TracebackType
-from typing import Any, Literal
+from typing import Any, Literal, TypeVar
 
 from ._address import find
 from ._frames import Frame, write_records
@@ -22,6 +22,8 @@ from .graph import Graph, schema_text
 from .models import ArchivedBackup, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
+
+_Client = TypeVar("_Client", bound="Client")
 
 
 class Client:
@@ -272,7 +274,7 @@ class Client:
         """Closes the connections."""
         self._transport.close()
 
-    def __enter__(self) -> Client:
+    def __enter__(self: _Client) -> _Client:
         return self
 
     def __exit__(

@@ -19,13 +19,12 @@ import dev.hedgerow.server.http.Routes;
 import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.mcp.McpRoute;
 import dev.hedgerow.server.node.ClusterStart;
-import dev.hedgerow.server.node.ConfigurationPage;
 import dev.hedgerow.server.node.ConfigurationReader;
+import dev.hedgerow.server.node.Holds;
 import dev.hedgerow.server.node.Logs;
 import dev.hedgerow.server.node.Node;
 import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeFiles;
-import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.NodeTls;
 import dev.hedgerow.server.node.PeerDiscovery;
 import dev.hedgerow.server.node.VolumeStart;
@@ -66,6 +65,7 @@ public final class Main {
     private static final System.Logger LOG = System.getLogger(Main.class.getName());
 
     private final NodeConfiguration configuration;
+    private final Optional<ManagedStart> managed;
     private final Environment world;
     private final RestContext restContext;
     private final Gateway gateway;
@@ -76,7 +76,9 @@ public final class Main {
             new AtomicReference<>(Optional.empty());
     private final Instant startedAt;
 
-    private Main(NodeConfiguration configuration, Environment world) {
+    private Main(
+            NodeConfiguration configuration, Optional<ManagedStart> managed, Environment world) {
+        this.managed = managed;
         this.configuration = configuration;
         this.world = world;
         this.restContext =
@@ -92,7 +94,7 @@ public final class Main {
         List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
         try {
             if (words.contains("--help")) {
-                print(help());
+                print(OfflineCommands.help());
                 return;
             }
             if (words.contains("--version")) {
@@ -100,7 +102,7 @@ public final class Main {
                 return;
             }
             if (command.equals("config")) {
-                print(config(rest).stripTrailing());
+                print(OfflineCommands.config(rest).stripTrailing());
                 return;
             }
             if (command.equals("backup")) {
@@ -111,8 +113,7 @@ public final class Main {
                 print(OfflineCommands.cluster(rest));
                 return;
             }
-            var configuration = ConfigurationReader.read(words, System.getenv());
-            up(configuration, words, Environment.system());
+            up(words, Environment.system());
         } catch (HedgerowException e) {
             System.err.println("hedgerow: " + e.getMessage());
             e.violations().stream().skip(1).map(Violation::toString).forEach(System.err::println);
@@ -124,16 +125,21 @@ public final class Main {
         }
     }
 
-    private static void up(NodeConfiguration given, List<String> flags, Environment world) {
+    private static void up(List<String> flags, Environment world) {
+        Optional<ManagedStart> managed = ManagedStart.of(flags, System.getenv());
+        NodeConfiguration given =
+                managed.map(start -> start.configuration(flags))
+                        .orElseGet(() -> ConfigurationReader.read(flags, System.getenv()));
         if (!given.cell().isOnVolume()) {
             VolumeStart.refuseInstance(given.data());
-            new Main(given, world).run();
+            new Main(given, managed, world).run();
             return;
         }
         try (var _ = NodeFiles.lock(given.data())) {
             new Main(
                             VolumeStart.await(
                                     given, flags, world, line -> print("hedgerow: " + line)),
+                            managed,
                             world)
                     .run();
         }
@@ -144,50 +150,6 @@ public final class Main {
         if (System.out.checkError()) {
             throw HedgerowException.of(Failure.INPUT_OUTPUT, "The output could not be written");
         }
-    }
-
-    /** {@code config reference}, or {@code config show} with flags as of {@code up}. */
-    private static String config(List<String> words) {
-        if (words.equals(List.of("reference"))) {
-            return ConfigurationPage.markdown();
-        }
-        if (!words.isEmpty() && words.getFirst().equals("show")) {
-            var text = new StringBuilder();
-            ConfigurationReader.effective(words.subList(1, words.size()), System.getenv())
-                    .forEach(each ->
-                            text.append(
-                                    "%-14s  %-20s  %s%n"
-                                            .formatted(
-                                                    each.setting().key(),
-                                                    each.value(),
-                                                    each.place())));
-            return text.toString();
-        }
-        throw HedgerowException.of(
-                Failure.INVALID_REQUEST,
-                "Expected 'hedgerow config reference' or 'hedgerow config show'");
-    }
-
-    private static String help() {
-        var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a server\n\n");
-        for (NodeOption nodeOption : NodeOption.values()) {
-            String sentence = nodeOption.meaning();
-            int end = sentence.indexOf(". ");
-            text.append(
-                    "  --%-15s %s (%s)%n"
-                            .formatted(
-                                    nodeOption.key(),
-                                    end < 0 ? sentence : sentence.substring(0, end + 1),
-                                    nodeOption.fallback()));
-        }
-        return text.append(
-                        """
-
-                        Flags override environment variables such as HEDGEROW_PORT, and these override the file
-                        hedgerow.properties, or the file of --config.
-                        'hedgerow config reference' describes each setting, 'hedgerow config show' prints the values.\
-                        """)
-                .toString();
     }
 
     /** Locks the data folder until the process ends, before anything in it changes. */
@@ -203,6 +165,7 @@ public final class Main {
         System.setProperty("java.io.tmpdir", files.emptiedScratch().toString());
         Logs.begin(files.logs(), configuration.logging());
         files.reportOpened();
+        files.withdraw();
         // the library is loaded while the HTTP server starts
         Task<?> library =
                 Task.start(world.threads(), "library", () -> Stores.loadLibrary(files.libraries()));
@@ -241,9 +204,30 @@ public final class Main {
             throw e;
         }
         String url = configuration.url(httpServer.port());
-        files.announce(url, node.get().flatMap(Node::cluster), tls.map(NodeTls::certificate));
-        printAddresses(files, url);
+        if (managed.isPresent()) {
+            awaitHolds(managed.get(), files, url);
+        } else {
+            files.announce(url, node.get().flatMap(Node::cluster), tls.map(NodeTls::certificate));
+            printAddresses(files, url);
+        }
         await(stopped);
+    }
+
+    private void awaitHolds(ManagedStart start, NodeFiles files, String url) {
+        String welcome = start.welcome(url, bolt.get().map(BoltServer::port), buildVersion());
+        var host =
+                new Holds.Host(
+                        files.readToken(),
+                        welcome,
+                        () -> signInLink(files, url),
+                        () -> System.exit(0));
+        files.announceHolds(url, new Holds(host, world).port());
+    }
+
+    private String signInLink(NodeFiles files, String url) {
+        Principal administrator =
+                node.get().orElseThrow().core().accessTokens().caller(files.readToken());
+        return url + "/#code=" + restContext.sessions().code(administrator);
     }
 
     private void printAddresses(NodeFiles files, String url) {
@@ -278,13 +262,10 @@ public final class Main {
     /** A link that signs the administrator in; empty if the token in the file was revoked. */
     private Optional<String> consoleLink(NodeFiles files, String url) {
         try {
-            Principal administrator =
-                    node.get().orElseThrow().core().accessTokens().caller(files.readToken());
             return Optional.of(
-                    "hedgerow: console at %s/#code=%s (once, within %d minutes)"
+                    "hedgerow: console at %s (once, within %d minutes)"
                             .formatted(
-                                    url,
-                                    restContext.sessions().code(administrator),
+                                    signInLink(files, url),
                                     BrowserSessions.codeValidity().toMinutes()));
         } catch (HedgerowException e) {
             LOG.log(Level.INFO, "no link to the console: {0}", e.getMessage());

@@ -8,8 +8,10 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
 import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.server.node.ClusterStart;
+import dev.hedgerow.server.node.ConfigurationPage;
 import dev.hedgerow.server.node.ConfigurationReader;
 import dev.hedgerow.server.node.NodeFiles;
+import dev.hedgerow.server.node.NodeOption;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Backups.Backup;
@@ -169,5 +171,49 @@ To make it the first member of a new cluster: hedgerow cluster init --data %s
                         folder);
         return "Fetched %s, %,d bytes. Continue with: hedgerow backup restore %s --data DIR"
                 .formatted(id, Backups.verify(folder).bytes(), folder);
+    }
+
+    /** {@code config reference}, or {@code config show} with flags as of {@code up}. */
+    static String config(List<String> words) {
+        if (words.equals(List.of("reference"))) {
+            return ConfigurationPage.markdown();
+        }
+        if (!words.isEmpty() && words.getFirst().equals("show")) {
+            var text = new StringBuilder();
+            ConfigurationReader.effective(words.subList(1, words.size()), System.getenv())
+                    .forEach(each ->
+                            text.append(
+                                    "%-14s  %-20s  %s%n"
+                                            .formatted(
+                                                    each.setting().key(),
+                                                    each.value(),
+                                                    each.place())));
+            return text.toString();
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "Expected 'hedgerow config reference' or 'hedgerow config show'");
+    }
+
+    static String help() {
+        var text = new StringBuilder("hedgerow up [--SETTING VALUE …]   runs a server\n\n");
+        for (NodeOption nodeOption : NodeOption.values()) {
+            String sentence = nodeOption.meaning();
+            int end = sentence.indexOf(". ");
+            text.append(
+                    "  --%-15s %s (%s)%n"
+                            .formatted(
+                                    nodeOption.key(),
+                                    end < 0 ? sentence : sentence.substring(0, end + 1),
+                                    nodeOption.fallback()));
+        }
+        return text.append(
+                        """
+
+                        Flags override environment variables such as HEDGEROW_PORT, and these override the file
+                        hedgerow.properties, or the file of --config.
+                        'hedgerow config reference' describes each setting, 'hedgerow config show' prints the values.\
+                        """)
+                .toString();
     }
 }

@@ -303,4 +303,26 @@ public final class NodeFiles {
             throw failed(e, file);
         }
     }
+
+    /**
+     * The address of a managed node. It is only in the data directory, so nobody finds it by
+     * accident.
+     */
+    public void announceHolds(String url, int port) {
+        var fields =
+                Map.of(
+                        "url",
+                        url,
+                        "data",
+                        data.toString(),
+                        "pid",
+                        ProcessHandle.current().pid(),
+                        "holds",
+                        port);
+        try {
+            Files.write(data.resolve("node.json"), JsonMapper.shared().writeValueAsBytes(fields));
+        } catch (IOException e) {
+            throw failed(e, data.resolve("node.json"));
+        }
+    }
 }

@@ -1,0 +1,329 @@
+"""Starts the node of a directory, or joins the one that runs, and holds it (decision 0100)."""
+
+from __future__ import annotations
+
+import hmac
+import json
+import os
+import secrets
+import shutil
+import socket
+import subprocess
+import threading
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any
+
+from ._address import Address
+from .errors import AccessError, ConflictError, InvalidRequestError, NodeError, UnavailableError
+
+_LOOPBACK = "127.0.0.1"
+_POLL = 0.02
+#: The launcher of a clone builds first.
+_START_MAX = 600.0
+#: How long another process may have the directory without taking holds: it starts or stops.
+_LOCKED_MAX = 60.0
+_ANSWER_MAX = 10.0
+_RESTARTS_A_MINUTE = 3
+_OUTPUT_MAX = 1 << 20
+
+
+class _Hold:
+    """A connection to a node that has proved that it knows the directory's token."""
+
+    def __init__(self, directory: Path) -> None:
+        """Raises OSError, ValueError or KeyError unless such a node listens."""
+        port = json.loads((directory / "node.json").read_bytes())["holds"]
+        self.token = (directory / "token").read_text("utf-8").strip()
+
+        def proof(role: str, nonce: str) -> bytes:
+            text = f"{role} {port} {nonce}".encode()
+            return hmac.new(self.token.encode(), text, "sha256").hexdigest().encode()
+
+        self.socket = socket.create_connection((_LOOPBACK, port), _ANSWER_MAX)
+        try:
+            own = secrets.token_hex(16)
+            self.socket.sendall(b"%s %s\n" % (own.encode(), proof("holder", self.line())))
+            given, _, welcome = self.line().partition(" ")
+            if not hmac.compare_digest(given.encode(), proof("node", own)):
+                raise ValueError("the listener does not know the token")
+            self.welcome: dict[str, Any] = json.loads(welcome)
+        except BaseException:
+            self.socket.close()
+            raise
+
+    def line(self) -> str:
+        """The node sends one line for each message, so nothing follows it."""
+        data = b""
+        while not data.endswith(b"\n"):
+            more = self.socket.recv(1 << 16)
+            if not more or len(data) > _OUTPUT_MAX:
+                raise ConnectionError("the node has ended the hold")
+            data += more
+        return data.decode().strip()
+
+    def is_alive(self) -> bool:
+        """Whether the process still has its end, and so its ports."""
+        self.socket.setblocking(False)
+        try:
+            return bool(self.socket.recv(1, socket.MSG_PEEK))
+        except OSError as error:
+            return isinstance(error, BlockingIOError)
+        finally:
+            self.socket.settimeout(_ANSWER_MAX)
+
+    def release(self) -> None:
+        """Returns when the node has counted it, and after the last hold when it has exited."""
+        with self.socket, suppress(OSError):
+            self.socket.shutdown(socket.SHUT_WR)
+            self.socket.settimeout(_LOCKED_MAX)
+            self.socket.recv(1)
+
+
+class ManagedNode:
+    """The node of a directory, which runs while some process holds it. Thread-safe."""
+
+    def __init__(self, directory: Path, settings: Mapping[str, str]) -> None:
+        self.directory = directory
+        self._output = directory / "logs" / "node.out"
+        self._settings = dict(settings)
+        self._lock = threading.Lock()
+        self._hold: _Hold | None = None
+        self._ports = {"port": 0, "bolt-port": 0}
+        self._read_from = 0
+        self._restarts: list[float] = []
+        self._is_closed = False
+        try:
+            _prepare(directory)
+            self._take()
+        except PermissionError as error:
+            raise AccessError(
+                f"You may not use {error.filename}",
+                code="forbidden",
+                fix="choose a directory of your own, or change its permissions",
+            ) from error
+        except OSError as error:
+            raise NodeError(
+                f"{directory} cannot be used: {error.strerror}",
+                code="input_output",
+                fix="free its disk, or choose another directory",
+            ) from error
+
+    def address(self, was_lost: bool = False) -> Address:
+        """Where the node is. It is started again if it has ended.
+
+        Args:
+            was_lost: The caller wants to repeat a request that a node may have died of.
+        """
+        with self._lock:
+            hold = self._held(was_lost)
+            return Address((hold.welcome["url"],), hold.token)
+
+    def bolt_port(self) -> int:
+        """0 if Bolt is off."""
+        with self._lock:
+            return int(self._held().welcome["boltPort"])
+
+    def console(self) -> str:
+        with self._lock:
+            hold = self._held()
+            try:
+                hold.socket.sendall(b"console\n")
+                return hold.line()
+            except OSError as error:
+                raise self._ended("gave no link to its console") from error
+
+    def release(self) -> None:
+        with self._lock:
+            self._is_closed = True
+            if self._hold:
+                self._hold.release()
+                self._hold = None
+
+    def forked(self) -> None:
+        """Leaves the hold to the parent. The next call takes another one."""
+        self._lock = threading.Lock()
+        if self._hold:
+            self._hold.socket.close()
+            self._hold = None
+
+    def _held(self, was_lost: bool = False) -> _Hold:
+        if self._is_closed:
+            raise InvalidRequestError(
+                f"{self.directory} was closed", code="invalid_request", fix="open it again"
+            )
+        if self._hold and not self._hold.is_alive():
+            self._hold.socket.close()
+            self._hold = None
+            self._restarts.append(time.monotonic())
+            if was_lost and "OutOfMemoryError" in self._printed():
+                raise NodeError(
+                    f"The node of {self.directory} ran out of memory during the call",
+                    code="limit_exceeded",
+                    fix="open it with a larger heap, such as heap='4g'",
+                )
+        if self._hold:
+            return self._hold
+        self._restarts = [each for each in self._restarts if each > time.monotonic() - 60]
+        if len(self._restarts) > _RESTARTS_A_MINUTE:
+            raise self._ended(f"has ended {len(self._restarts)} times within a minute")
+        return self._take()
+
+    def _take(self) -> _Hold:
+        hold = self._join_or_start()
+        running = hold.welcome["settings"]
+        own = {**self._settings, "version": version("hedgerow")}
+        theirs = {**running, "version": hold.welcome["version"].removesuffix("-SNAPSHOT")}
+        if differing := [
+            f"{name} {_shown(name, theirs.get(name))}, not {_shown(name, value)}"
+            for name, value in own.items()
+            if theirs.get(name) != value
+        ]:
+            hold.release()
+            raise ConflictError(
+                f"The node of {self.directory} runs with {'; '.join(differing)}",
+                code="wrong_state",
+                fix="use the same, or close it in all other processes first",
+            )
+        # after a crash it comes back as it was, whichever holder starts it
+        self._settings = running
+        self._ports = {
+            "port": int(hold.welcome["url"].rpartition(":")[2]),
+            "bolt-port": hold.welcome["boltPort"],
+        }
+        self._read_from = self._output.stat().st_size
+        self._hold = hold
+        return hold
+
+    def _join_or_start(self) -> _Hold:
+        import fcntl  # the client must load on Windows
+
+        begun = time.monotonic()
+        started: subprocess.Popen[bytes] | None = None
+        # Of several processes only one starts a JVM. The node's own lock is what protects the data.
+        turn = os.open(self.directory, os.O_RDONLY)
+        try:
+            while time.monotonic() < begun + _START_MAX:
+                with suppress(OSError, ValueError, KeyError, TypeError):
+                    return _Hold(self.directory)
+                if started is None or started.returncode is not None:
+                    if self._is_locked():
+                        self._require_managed(has_waited=time.monotonic() > begun + _LOCKED_MAX)
+                    elif started and started.returncode:
+                        raise self._ended("did not start")
+                    else:
+                        with suppress(BlockingIOError):
+                            fcntl.flock(turn, fcntl.LOCK_EX | fcntl.LOCK_NB)
+                            started = self._start()
+                time.sleep(_POLL)
+            raise self._ended(f"did not start within {_START_MAX:g} s")
+        finally:
+            fcntl.flock(turn, fcntl.LOCK_UN)
+            os.close(turn)
+
+    def _is_locked(self) -> bool:
+        """Whether a process has the directory. A pid would prove nothing: they are reused."""
+        try:
+            with (self.directory / "lock").open("r+b") as file:
+                try:
+                    os.lockf(file.fileno(), os.F_TEST, 0)
+                except OSError:
+                    return True
+        except FileNotFoundError:
+            pass
+        return False
+
+    def _require_managed(self, has_waited: bool) -> None:
+        is_server = False
+        with suppress(OSError, ValueError):
+            is_server = "holds" not in json.loads((self.directory / "node.json").read_bytes())
+        if is_server or has_waited:
+            raise ConflictError(
+                f"{self.directory} is in use by 'hedgerow up' or by a Java program",
+                code="locked",
+                fix=f"stop that, or reach a server with connect(data={str(self.directory)!r})",
+            )
+
+    def _start(self) -> subprocess.Popen[bytes]:
+        command = [_launcher(), "up", "--managed", "--data", str(self.directory)]
+        for name, port in self._ports.items():
+            command += [f"--{name}", str(port if _is_free(port) else 0)]
+        environment = {
+            name: value for name, value in os.environ.items() if not name.startswith("HEDGEROW_")
+        }
+        environment["HEDGEROW_MANAGED"] = json.dumps(self._settings)
+        environment["HEDGEROW_HEAP"] = self._settings.get("heap", "")
+        self._output.parent.mkdir(mode=0o700, exist_ok=True)
+        with self._output.open("ab") as output:
+            if output.tell() > _OUTPUT_MAX:
+                output.truncate(0)
+            self._read_from = self._output.stat().st_size
+            # in its own session, so that Ctrl-C in a notebook does not reach it
+            process = subprocess.Popen(
+                command,
+                env=environment,
+                stdin=subprocess.DEVNULL,
+                stdout=output,
+                stderr=output,
+                start_new_session=True,
+            )
+        threading.Thread(target=process.wait, name="hedgerow-node", daemon=True).start()
+        return process
+
+    def _printed(self) -> str:
+        with suppress(OSError):
+            return self._output.read_bytes()[self._read_from :].decode(errors="replace").strip()
+        return ""
+
+    def _ended(self, how: str) -> NodeError:
+        return NodeError(
+            f"The node of {self.directory} {how}. {self._printed()[-2000:]}".strip(),
+            code="unavailable",
+            fix=f"see {self._output.parent}",
+        )
+
+
+def _prepare(directory: Path) -> None:
+    """Creates the directory, and refuses one of something else before anything is written."""
+    if directory.exists() and not directory.is_dir():
+        raise InvalidRequestError(
+            f"{directory} is a file", code="invalid_request", fix="name a directory"
+        )
+    directory.mkdir(mode=0o700, parents=True, exist_ok=True)
+    names = {each.name for each in directory.iterdir()}
+    if names - {"logs", "lock", "lost+found"} and not {"lock", "store"} & names:
+        raise InvalidRequestError(
+            f"{directory} has other files, and no database",
+            code="invalid_request",
+            fix="name a new or empty directory",
+        )
+
+
+def _launcher() -> str:
+    distribution = os.environ.get("HEDGEROW_DISTRIBUTION")
+    found = shutil.which("hedgerow", path=distribution and os.path.join(distribution, "bin"))
+    if not found:
+        raise UnavailableError(
+            "The command 'hedgerow', which runs the node, was not found",
+            code="unavailable",
+            fix="run './hedgerow install' in a clone, or set HEDGEROW_DISTRIBUTION to an archive"
+            " that you have unpacked",
+        )
+    return found
+
+
+def _is_free(port: int) -> bool:
+    with socket.socket() as probe, suppress(OSError):
+        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        probe.bind((_LOOPBACK, port))
+        return True
+    return False
+
+
+def _shown(name: str, value: str | None) -> str:
+    if value is None:
+        return "at its default"
+    return "(secret)" if "secret" in name or "token" in name else repr(value)

@@ -1,0 +1,155 @@
+"""A database in a directory, without a server to look after."""
+
+from __future__ import annotations
+
+import atexit
+import os
+import shutil
+import sys
+import tempfile
+import webbrowser
+from collections.abc import Sequence
+from contextlib import suppress
+from pathlib import Path
+
+from ._managed import ManagedNode
+from ._transport import Transport
+from .client import Client
+from .errors import HedgerowError, InvalidRequestError
+from .models import Token
+
+Setting = str | int | bool | os.PathLike[str] | Sequence[str | os.PathLike[str]]
+
+#: The clients that have a hold. One that nobody refers to keeps it, because a driver may use it.
+_OPEN: set[LocalClient] = set()
+
+
+class LocalClient(Client):
+    """A :class:`Client` that holds the node of a directory. :func:`open` makes it."""
+
+    def __init__(self, node: ManagedNode, is_temporary: bool) -> None:
+        super().__init__(Transport(node.address(), 10.0, node.address))
+        self._node = node
+        self._is_temporary = is_temporary
+        self._bolt_tokens: dict[str, Token] = {}
+        _OPEN.add(self)
+
+    @property
+    def directory(self) -> Path:
+        """The data directory."""
+        return self._node.directory
+
+    def __repr__(self) -> str:
+        return f"LocalClient({str(self.directory)!r})"
+
+    def bolt(self, address: str) -> tuple[str, str, str]:
+        """The URI, user and password with which a driver for Neo4j works on a graph or branch.
+
+        The password reads and writes only this graph. For a branch, it writes only to the branches
+        whose names begin with its name. It ends with :meth:`close`.
+
+        Args:
+            address: ``shop``, or ``shop@agent/7``.
+
+        Raises:
+            NotFoundError: The graph or the branch does not exist.
+        """
+        port = self._node.bolt_port()
+        if not port:
+            raise InvalidRequestError(
+                "Bolt is off", code="invalid_request", fix="open the directory without bolt_port"
+            )
+        graph, _, branch = address.partition("@")
+        self.graph(graph).query("RETURN 1", at=branch or "main")
+        if address not in self._bolt_tokens:
+            prefix = None if branch in ("", "main") else branch
+            self._bolt_tokens[address] = self.create_token(
+                "bolt", "write", graphs=[graph], branches=prefix
+            )
+        return f"bolt://127.0.0.1:{port}", address, str(self._bolt_tokens[address].secret)
+
+    def console(self, *, browser: bool = True) -> str:
+        """A link that signs in to the console once. It is opened, unless ``browser`` is off."""
+        link = self._node.console()
+        if browser:
+            webbrowser.open(link)
+        return link
+
+    def close(self) -> None:
+        """Ends the hold. The last holder returns when the node has exited."""
+        _OPEN.discard(self)
+        with suppress(HedgerowError):
+            while self._bolt_tokens:
+                self.revoke_token(self._bolt_tokens.popitem()[1].id)
+        super().close()
+        self._node.release()
+        if self._is_temporary:
+            shutil.rmtree(self.directory, ignore_errors=True)
+
+    def _forked(self) -> None:
+        self._is_temporary = False
+        self._bolt_tokens = {}
+        self._node.forked()
+        self._transport.reconnect()
+
+
+def open(directory: str | os.PathLike[str] | None = None, **settings: Setting) -> LocalClient:
+    """Opens the database in a directory, and creates it if the directory is new or empty.
+
+    This starts a node on loopback, or joins the one that another process has started. It ends with
+    the last process that has it open, and is started again after a crash.
+
+    Args:
+        directory: Without it, a temporary one, which :meth:`LocalClient.close` deletes.
+        settings: ``heap="4g"``, and the settings of a node with ``_`` for ``-``, such as
+            ``csv_folders=["data"]``. ``HEDGEROW_*`` and ``hedgerow.properties`` do not apply.
+
+    Raises:
+        InvalidRequestError: It is a file, or a directory of something else.
+        AccessError: You may not use the directory.
+        ConflictError: Its node runs with other settings, or a server or a Java program has it.
+        NodeError: The node did not start. The message has its reason.
+    """
+    texts = {name.replace("_", "-"): _text(value) for name, value in settings.items()}
+    if sys.platform == "win32":
+        raise InvalidRequestError(
+            "A node cannot run on Windows", code="invalid_request", fix="use WSL 2, or connect()"
+        )
+    if fixed := sorted(texts.keys() & {"bind", "config", "data"}):
+        raise InvalidRequestError(
+            f"open() sets {', '.join(fixed)} itself",
+            code="invalid_request",
+            fix="leave it out, or run 'hedgerow up'",
+        )
+    path = Path(tempfile.mkdtemp(prefix="hedgerow-") if directory is None else directory)
+    try:
+        return LocalClient(ManagedNode(path.expanduser().absolute(), texts), directory is None)
+    except BaseException:
+        if directory is None:
+            shutil.rmtree(path, ignore_errors=True)
+        raise
+
+
+def _text(value: Setting) -> str:
+    if isinstance(value, int):
+        return str(value).lower()
+    if isinstance(value, str):
+        return value
+    if isinstance(value, os.PathLike):
+        return str(Path(value).absolute())
+    return ",".join(_text(each) for each in value)
+
+
+def _close_all() -> None:
+    for client in list(_OPEN):
+        client.close()
+
+
+def _after_fork() -> None:
+    for client in _OPEN:
+        client._forked()
+
+
+atexit.register(_close_all)
+if sys.platform != "win32":
+    os.register_at_fork(after_in_child=_after_fork)

@@ -1,0 +1,262 @@
+"""`hedgerow.open`: one node for each directory, which lives as long as its holders."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+import socket
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import httpx
+import neo4j
+import pytest
+from conftest import DISTRIBUTION, Node
+
+import hedgerow
+
+COUNT = "MATCH (n) RETURN count(n)"
+
+
+@pytest.fixture(autouse=True)
+def _distribution(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("HEDGEROW_DISTRIBUTION", str(DISTRIBUTION))
+
+
+@pytest.fixture(scope="module")
+def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[hedgerow.LocalClient]:
+    """Opened with surroundings that must not apply."""
+    home = tmp_path_factory.mktemp("home")
+    (home / "hedgerow.properties").write_text("no-such-setting=1")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.chdir(home)
+        patch.setenv("HOME", str(home))
+        patch.setenv("HEDGEROW_DISTRIBUTION", str(DISTRIBUTION))
+        patch.setenv("HEDGEROW_BIND", "0.0.0.0")
+        patch.setenv("HEDGEROW_URL", "http://127.0.0.1:1")
+        db = hedgerow.open(heap="256m")
+    assert not (home / ".hedgerow").exists()
+    yield db
+    db.close()
+    assert not db.directory.exists()
+
+
+def program(code: str, directory: Path) -> subprocess.Popen[str]:
+    """A process in a group of its own, with the open directory as `db`."""
+    start = f"import hedgerow, os, sys\ndb = hedgerow.open({str(directory)!r})\n"
+    return subprocess.Popen(
+        [sys.executable, "-u", "-c", start + code],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        text=True,
+        start_new_session=True,
+    )
+
+
+def line(process: subprocess.Popen[str]) -> str:
+    assert process.stdout
+    return str(process.stdout.readline()).strip()
+
+
+def pid(directory: Path) -> int:
+    return int(json.loads((directory / "node.json").read_text())["pid"])
+
+
+def is_running(process: int) -> bool:
+    state = subprocess.run(["ps", "-o", "stat=", "-p", str(process)], capture_output=True).stdout
+    return state.strip()[:1] not in (b"", b"Z")
+
+
+def eventually(condition: Callable[[], bool]) -> None:
+    end = time.monotonic() + 60
+    while not condition():
+        assert time.monotonic() < end
+        time.sleep(0.02)
+
+
+def test_processes_that_open_at_once_share_one_node(tmp_path: Path) -> None:
+    code = """
+try:
+    db.create_graph("g")
+except hedgerow.ConflictError:
+    pass
+db.graph("g").query("CREATE ()")
+print(db.urls[0])
+sys.stdin.read()
+"""
+    programs = [program(code, tmp_path / "data") for _ in range(8)]
+    urls = {line(each) for each in programs}
+    with hedgerow.open(tmp_path / "data") as db:
+        node = pid(tmp_path / "data")
+        for each in programs:
+            each.communicate()
+
+        assert urls == set(db.urls)
+        assert db.graph("g").query(COUNT).scalar() == 8
+    assert not (tmp_path / "data/node.json").exists()
+    eventually(lambda: not is_running(node))
+
+
+def test_node_survives_signals_to_its_starter_and_ends_with_the_last_holder(tmp_path: Path) -> None:
+    code = """
+try:
+    print("open")
+    sys.stdin.read()
+except KeyboardInterrupt:
+    print(len(db.graphs()))
+    sys.stdin.read()
+"""
+    with program(code, tmp_path) as starter:
+        assert line(starter) == "open"
+        node = pid(tmp_path)
+        os.killpg(starter.pid, signal.SIGINT)
+        assert line(starter) == "0"
+        with program("print('open'); input(); print(len(db.graphs())); input()", tmp_path) as last:
+            assert line(last) == "open"
+            starter.kill()
+            starter.wait()
+            print(file=last.stdin, flush=True)
+            assert (line(last), pid(tmp_path)) == ("0", node)
+
+            last.kill()
+
+    eventually(lambda: not is_running(node))
+
+
+def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
+    db = hedgerow.open(tmp_path)
+    db.create_graph("g")
+    rounds = int(os.environ.get("ROUNDS", "2"))
+    for i in range(rounds):
+        with ThreadPoolExecutor() as threads:
+            closed = threads.submit(db.close)
+            time.sleep(0.002 * (i % 5))  # varies who is first
+            db = hedgerow.open(tmp_path)
+            db.graph("g").query("CREATE ()")
+            closed.result()
+    with db:
+        assert db.graph("g").query(COUNT).scalar() == rounds
+
+
+def test_stranger_on_a_stale_port_never_gets_the_token(tmp_path: Path) -> None:
+    hedgerow.open(tmp_path).close()
+    token = (tmp_path / "token").read_bytes().strip()
+    heard: list[bytes] = []
+    with socket.create_server(("127.0.0.1", 0)) as stranger:
+        port = stranger.getsockname()[1]
+        url = f"http://127.0.0.1:{port}"
+        welcome = {"url": url, "boltPort": port, "version": "0.1.0", "settings": {}}
+
+        def pretend() -> None:
+            with stranger.accept()[0] as connection:
+                connection.sendall(b"00\n")
+                heard.append(connection.recv(4096))
+                connection.sendall(f"{'0' * 64} {json.dumps(welcome)}\n".encode())
+            stranger.close()
+
+        thread = threading.Thread(target=pretend)
+        thread.start()
+        stale = {"url": url, "holds": port, "pid": os.getpid()}
+        (tmp_path / "node.json").write_text(json.dumps(stale))
+
+        with hedgerow.open(tmp_path) as db:
+            assert db.urls != (url,)
+        thread.join()
+
+    assert token not in heard[0]
+
+
+def test_killed_node_comes_back_and_each_write_counts_once(tmp_path: Path) -> None:
+    with hedgerow.open(tmp_path) as db:
+        graph = db.create_graph("g")
+        graph.query("CREATE ({n: 0})")
+        uri, user, password = db.bolt("g")
+        with neo4j.GraphDatabase.driver(uri, auth=(user, password)) as driver:
+            driver.verify_connectivity()
+            kill = threading.Timer(0.05, os.kill, (node := pid(tmp_path), signal.SIGKILL))
+            kill.start()
+            writes = 0
+            while writes < 20 or kill.is_alive() or is_running(node):
+                graph.query("MATCH (c) SET c.n = c.n + 1")
+                writes += 1
+
+            assert graph.query("MATCH (c) RETURN c.n").scalar() == writes
+            assert pid(tmp_path) != node
+            assert driver.execute_query("MATCH (c) RETURN c.n").records[0][0] == writes
+
+
+def test_forked_children_have_their_own_connections_and_holds(shared: hedgerow.LocalClient) -> None:
+    shared.create_graph("forks")
+    code = """
+graph = db.graph("forks")
+graph.query("RETURN 0")
+children = []
+for number in range(1, 5):
+    if child := os.fork():
+        children.append(child)
+    else:
+        break
+else:
+    number = 0
+right = all(graph.query("RETURN $n", {"n": number}).scalar() == number for _ in range(50))
+if number:
+    sys.exit(0 if right else 1)
+codes = [os.waitpid(each, 0)[1] for each in children]
+print(right, codes, db._node._hold.is_alive())
+"""
+    assert program(code, shared.directory).communicate()[0] == "True [0, 0, 0, 0] True\n"
+
+
+def test_password_for_bolt_reaches_only_its_branch(shared: hedgerow.LocalClient) -> None:
+    shop = shared.create_graph("shop")
+    shared.create_graph("other")
+    shop.create_branch("agent/7")
+    with hedgerow.open(shared.directory) as db:
+        uri, user, password = db.bolt("shop@agent/7")
+        with neo4j.GraphDatabase.driver(uri, auth=(user, password)) as driver:
+            driver.execute_query("CREATE ()")
+            for database in ("shop", "other"):
+                with pytest.raises(neo4j.exceptions.ClientError):
+                    driver.execute_query("CREATE ()", database_=database)
+        with pytest.raises(hedgerow.NotFoundError):
+            db.bolt("shop@missing")
+
+    assert (shop.query(COUNT).scalar(), shop.query(COUNT, at="agent/7").scalar()) == (0, 1)
+    with pytest.raises(hedgerow.AccessError):
+        hedgerow.connect(shared.urls, token=password)
+    with pytest.raises(hedgerow.InvalidRequestError, match="was closed"):
+        db.graphs()
+
+
+def test_node_is_private_and_its_console_link_works_once(shared: hedgerow.LocalClient) -> None:
+    url, _, code = shared.console(browser=False).partition("/#code=")
+
+    statuses = [httpx.post(url + "/v1/session", json={"code": code}).status_code for _ in range(2)]
+
+    assert statuses == [201, 401]
+    assert url.startswith("http://127.0.0.1:")
+    assert (shared.directory / "token").stat().st_mode & 0o077 == 0
+
+
+def test_bad_input_is_refused_and_nothing_is_lost(
+    tmp_path: Path, shared: hedgerow.LocalClient, node: Node
+) -> None:
+    (tmp_path / "notes.txt").write_text("mine")
+
+    with pytest.raises(hedgerow.InvalidRequestError, match="is a file"):
+        hedgerow.open(tmp_path / "notes.txt")
+    with pytest.raises(hedgerow.InvalidRequestError, match="other files"):
+        hedgerow.open(tmp_path)
+    assert [each.name for each in tmp_path.iterdir()] == ["notes.txt"]
+    with pytest.raises(hedgerow.ConflictError, match="heap '256m', not '2g'"):
+        hedgerow.open(shared.directory, heap="2g")
+    with pytest.raises(hedgerow.ConflictError, match="hedgerow up"):
+        hedgerow.open(node.data)
+    with pytest.raises(hedgerow.NodeError, match="did you mean `workers`"):
+        hedgerow.open(tmp_path / "new", wrokers=2)
