@@ -1,4 +1,4 @@
-package dev.hedgerow.server.csv;
+package dev.hedgerow.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

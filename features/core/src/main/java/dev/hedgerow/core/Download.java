@@ -1,4 +1,4 @@
-package dev.hedgerow.server.csv;
+package dev.hedgerow.core;
 
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.HttpSockets;

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.csv;
+package dev.hedgerow.core;
 
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.CypherError;
@@ -26,7 +26,15 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the URLs of {@code LOAD CSV}. Thread-safe. */
+/**
+ * What {@code LOAD CSV} reads: files in the folders and on the hosts that the node's operator has
+ * allowed, and by default nothing.
+ *
+ * <p>A query's URL comes from a caller, so each use checks the real path of a file, and the name
+ * and resolved address of a host, again after each redirect. The node connects to the address that
+ * it has checked, which is why it does not use the JDK's HTTP client: that resolves the name once
+ * more (DNS rebinding; OWASP, "Server Side Request Forgery Prevention Cheat Sheet"). Thread-safe.
+ */
 public final class CsvFiles implements CsvSource {
     /** Files that the queries of a node can have open together. */
     static final int OPEN_MAX = 128;
