@@ -20,7 +20,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>machines</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>moves</artifactId></dependency>
-    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>
@@ -40,6 +39,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>exports</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
