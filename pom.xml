@@ -316,12 +316,7 @@
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
+                <argument>@dist/tools/javac.options</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dist/tools/Format.java</argument>
@@ -370,26 +365,38 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway; -Dlint=skip compiles without them -->
+    <!-- Error Prone and NullAway, over modules that are built; ./hedgerow lint -->
     <profile>
       <id>lint</id>
-      <activation><property><name>lint</name><value>!skip</value></property></activation>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${dep.errorprone}</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${dep.nullaway}</version></path>
-              </annotationProcessorPaths>
-            </configuration>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${dep.errorprone}</version></dependency>
+              <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${dep.nullaway}</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>lint</id>
+                <phase>validate</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <arguments>
+                    <argument>-XX:+UseParallelGC</argument>
+                    <argument>-Xmx2g</argument>
+                    <argument>@dist/tools/javac.options</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>dist/tools/Lint.java</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

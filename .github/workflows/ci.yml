@@ -38,6 +38,6 @@ jobs:
         with:
           name: reports
           path: |
-            target/build.log
+            target/*.log
             target/test-logs
             target/coverage

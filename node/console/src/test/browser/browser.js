@@ -51,7 +51,10 @@ await context.addInitScript(() =>
 );
 context.on("weberror", (error) => problems.push(`script: ${error.error().stack}`));
 export const page = await context.newPage();
-/** Prints the name and the time of a step. After a failure, the picture of the page is in the folder SCREENSHOTS. */
+/**
+ * Prints the name and the time of a step. After a failure, the picture of the page is in the folder SCREENSHOTS.
+ * The argument of a script names its last step.
+ */
 export async function step(name, work) {
     const begun = Date.now();
     try {
@@ -63,6 +66,10 @@ export async function step(name, work) {
         throw new Error([`${name}: ${error.message}`, ...problems].join("\n"), { cause: error });
     }
     console.log(`${name} (${Date.now() - begun} ms)`);
+    if (name === process.argv[2]) {
+        await end();
+        process.exit();
+    }
 }
 
 /** {@link checkAccessibility}, and compares the layout in both themes. */

@@ -531,15 +531,14 @@ class CommandsTest {
                             .toList();
         }
 
-        assertThat(pages)
-                .hasSizeGreaterThanOrEqualTo(5)
+        assertThat(run("help")).isZero();
+assertThat(out()).contains(pages);
+assertThat(pages).hasSizeGreaterThanOrEqualTo(5)
                 .doesNotHaveDuplicates()
                 .allSatisfy(page -> {
                     node.forget();
                     assertThat(run("help", page)).isZero();
                     assertThat(out()).startsWith("# ");
-                    assertThat(run("help")).isZero();
-                    assertThat(out()).contains(page);
                 });
     }
 

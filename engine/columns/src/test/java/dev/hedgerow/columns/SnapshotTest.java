@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.harness.Scale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -188,7 +189,7 @@ class SnapshotTest {
     void damagedFileIsReplaced() throws IOException {
         Path file = file(head());
         byte[] content = Files.readAllBytes(file);
-        for (int at = 100; at < content.length; at += content.length / 5) {
+        for (int at = 100; at < content.length; at += content.length / Scale.of(20)) {
             restart();
             byte[] damaged = content.clone();
             damaged[at] ^= 4;

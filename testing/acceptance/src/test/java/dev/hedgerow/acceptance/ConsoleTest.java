@@ -116,8 +116,9 @@ final class ConsoleTest {
         return output.toString();
     }
 
-    private String run(String script, Path distribution) throws IOException {
-        ProcessBuilder browser = browser(script);
+    private String run(String script, Path distribution, String... lastStep) throws IOException {
+ProcessBuilder browser = browser(script);
+browser.command().addAll(List.of(lastStep));
         try (var node =
                 new PackagedNode(distribution, folder.resolve("data"), Environment.system())) {
             node.start();
@@ -126,8 +127,14 @@ final class ConsoleTest {
     }
 
     @Test
-    @SystemTier
-    void consoleWorksInABrowser() throws IOException {
+@SystemTier
+void queriesWorkInABrowser() throws IOException {
+assertThat(run("console.js", PackagedNode.distribution(), "text from data is never HTML")).endsWith(PASSED);
+}
+
+@Test
+@LongTier
+void consoleWorksInABrowser() throws IOException {
         assertThat(run("console.js", PackagedNode.distribution())).endsWith(PASSED);
     }
 

@@ -24,9 +24,9 @@ public record BuildsBench(Optional<Path> before) implements Benchmark {
                 var other = MeasuredNode.start(before.get(), folder.resolve("before"), Map.of())) {
             Side now = prepare(own);
             Side baseline = prepare(other);
-            report.line("%s", now.against(baseline, Requests.QUERY, 5_000));
-            report.line("%s", now.against(baseline, Requests.COMMIT, 800));
-            report.line("%s", now.against(baseline, Requests.CREATE, 300));
+            report.line("%s", now.against(baseline, Requests.QUERY, 500));
+            report.line("%s", now.against(baseline, Requests.COMMIT, 100));
+            report.line("%s", now.against(baseline, Requests.CREATE, 10));
         }
     }
 

@@ -17,8 +17,8 @@ public final class ForwardBench implements Benchmark {
             Side owner = fleet.through(0);
             Requests.prepare(owner.address());
             fleet.add("east");
-            report.line("%s", fleet.through(1).against(owner, Requests.QUERY, 3_000));
-            report.line("%s", fleet.through(1).against(owner, Requests.COMMIT, 400));
+            report.line("%s", fleet.through(1).against(owner, Requests.QUERY, 450));
+            report.line("%s", fleet.through(1).against(owner, Requests.COMMIT, 60));
         }
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
  * @param cpuNanos the CPU time of all processes behind the address
  */
 record Side(Address address, LongSupplier cpuNanos) {
-    private static final int ROUNDS = 15;
+    private static final int ROUNDS = 100;
 
     HttpLoad send(Requests kind, int connections, int count) throws InterruptedException {
         return HttpLoad.of(List.of(address), cpuNanos, connections, Long.MAX_VALUE, count, kind);
@@ -22,12 +22,17 @@ record Side(Address address, LongSupplier cpuNanos) {
 
     /**
      * Medians over rounds of {@code count} requests on one connection, after as many rounds of
-     * warm-up.
+     * warm-up. Rounds should be shorter than the moods of a disk. The CPU time is of all rounds, because its clock is coarse.
      */
     String against(Side baseline, Requests kind, int count) throws InterruptedException {
         var rounds = new ArrayList<Round>();
         for (int i = 0; i < 2 * ROUNDS; i++) {
-            rounds.add(new Round(send(kind, 1, count), baseline.send(kind, 1, count)));
+            if (i % 2 == 0) {
+rounds.add(new Round(send(kind, 1, count), baseline.send(kind, 1, count)));
+} else {
+HttpLoad first = baseline.send(kind, 1, count);
+rounds.add(new Round(send(kind, 1, count), first));
+}
         }
         List<Round> warm = rounds.subList(ROUNDS, rounds.size());
         return String.format(
@@ -41,7 +46,7 @@ record Side(Address address, LongSupplier cpuNanos) {
                         round ->
                                 round.own().latencies().median()
                                         / round.baseline().latencies().median()),
-                median(warm, round -> round.own().nodeMillis() / round.baseline().nodeMillis()));
+                warm.stream().mapToDouble(round -> round.own().nodeMillis()).sum() / warm.stream().mapToDouble(round -> round.baseline().nodeMillis()).sum());
     }
 
     private record Round(HttpLoad own, HttpLoad baseline) {}
