@@ -1,6 +1,6 @@
 # From the root of the repository: docker build --file dist/Dockerfile --tag hedgerow .
 FROM debian:13-slim AS build
-RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl
+RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates curl python3-venv
 WORKDIR /source
 COPY . .
 RUN archive=$(./hedgerow package) \

@@ -3,8 +3,8 @@ import javax.tools.ToolProvider;
 private static final List<String> OPTIONS =
         List.of(
                 "-proc:none",
- // Error Prone looks for NullAway only if there is such a path
- "--processor-path=dist/tools",
+                // Error Prone looks for NullAway only if there is such a path
+                "--processor-path=dist/tools",
                 "-Werror",
                 "-XDcompilePolicy=simple",
                 "-XDaddTypeAnnotationsToSymbol=true",
@@ -23,18 +23,18 @@ void main() throws IOException {
             .matcher(Files.readString(Path.of("pom.xml")))
             .results()
             .map(module -> Path.of(module.group(1)))
-            .flatMap(each -> Stream.of(each.resolve("src/main/java"), each.resolve("src/test/java")))
+            .flatMap(
+                    each -> Stream.of(each.resolve("src/main/java"), each.resolve("src/test/java")))
             .filter(Files::isDirectory)
             .forEach(sources::add);
     long failed =
             IntStream.range(0, Math.min(4, Runtime.getRuntime().availableProcessors()))
                     .parallel()
-                    .mapToLong(
-                            _ ->
-                                    Stream.generate(sources::poll)
-                                            .takeWhile(Objects::nonNull)
-                                            .filter(each -> !passes(each))
-                                            .count())
+                    .mapToLong(_ ->
+                            Stream.generate(sources::poll)
+                                    .takeWhile(Objects::nonNull)
+                                    .filter(each -> !passes(each))
+                                    .count())
                     .sum();
     System.exit(failed == 0 ? 0 : 1);
 }

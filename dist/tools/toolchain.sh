@@ -138,15 +138,14 @@ install_from_conda() {
 install_temurin() {
     local platform url sum
     case $(uname -sm) in
-        'Linux x86_64') platform=x64_linux ;;
-        'Linux aarch64') platform=aarch64_linux ;;
-        'Darwin arm64') platform=aarch64_mac ;;
+        'Linux x86_64') platform=x64_linux sum=69264a7a211bf5029830d07bc3370f879769d62ebc5b5488e90c9343a2da0e1f ;;
+        'Linux aarch64') platform=aarch64_linux sum=3e4287cb98870ba824ed698854bdc27cff984254caf66dd12cc291e7bfdde26b ;;
+        'Darwin arm64') platform=aarch64_mac sum=7baab4d69a15554e119b86ff78d40e3fdc28819b5b322955c913cebfe3f6a37c ;;
         *) die "there is no JDK 25 for $(uname -sm) to download: install one and set JAVA_HOME" ;;
     esac
     url=$temurin_release/OpenJDK25U-jdk_${platform}_hotspot_$temurin_version.tar.gz
-    sum=$(download "$url.sha256.txt") || exit
     rm -f "$toolchain/trusted"
-    install_archive temurin "$url" "${sum%% *}"
+    install_archive temurin "$url" "$sum"
 }
 
 install_node() {

@@ -260,3 +260,36 @@ def test_bad_input_is_refused_and_nothing_is_lost(
         hedgerow.open(node.data)
     with pytest.raises(hedgerow.NodeError, match="did you mean `workers`"):
         hedgerow.open(tmp_path / "new", wrokers=2)
+
+
+def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) -> None:
+    command = [str(DISTRIBUTION / "bin/hedgerow"), "mcp", "--open", str(tmp_path)]
+    command += ["--as", "robin", "--branches", "agent/", "--set", "heap=256m"]
+    pipe = subprocess.PIPE
+    with subprocess.Popen(
+        command, stdin=pipe, stdout=pipe, text=True, start_new_session=True
+    ) as agent:
+
+        def call(tool: str, **arguments: str) -> None:
+            request = {"jsonrpc": "2.0", "id": 1, "method": "tools/call"}
+            params = {"name": tool, "arguments": arguments}
+            print(json.dumps(request | {"params": params}), file=agent.stdin, flush=True)
+            answer = json.loads(line(agent))
+            assert not answer.get("result", {"isError": True}).get("isError"), answer
+
+        call("create_graph", graph="memory")
+        os.kill(pid(tmp_path), signal.SIGKILL)
+        call("start_branch", graph="memory", branch="agent/1")
+        call("write", graph="memory", branch="agent/1", cypher="CREATE ()")
+        call("merge", graph="memory", branch="agent/1")
+        with hedgerow.open(tmp_path, heap="256m") as db:
+            node = pid(tmp_path)
+            os.killpg(agent.pid, signal.SIGKILL)
+            agent.wait()
+
+            memory = db.graph("memory")
+            assert memory.query(COUNT).scalar() == 0
+            assert [each.from_ for each in memory.reviews.list()] == ["agent/1"]
+            assert memory.commits("agent/1")[0].actor == "robin"
+            assert pid(tmp_path) == node
+    eventually(lambda: not is_running(node))

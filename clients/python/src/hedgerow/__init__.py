@@ -8,6 +8,7 @@
 
 from .automation import Lock, Schedule, Task, Webhook
 from .client import Client, connect
+from .draft import Draft
 from .errors import (
     AccessError,
     CancelledError,
@@ -70,6 +71,7 @@ __all__ = [
     "Counts",
     "DeletedGraph",
     "Diff",
+    "Draft",
     "Duration",
     "Edge",
     "Graph",

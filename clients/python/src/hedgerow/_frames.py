@@ -1,13 +1,14 @@
-"""Converts rows to frames of pandas and Polars, and frames to rows."""
+"""Converts rows to frames of pandas, Polars and Arrow, and frames to rows."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from importlib import import_module
-from typing import IO, TYPE_CHECKING, Any, TypeAlias, cast
+from typing import IO, TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 from uuid import UUID
 
 from .errors import HedgerowError, InvalidRequestError
@@ -16,20 +17,27 @@ from .values import UTC, Duration, Edge, Node, Path, encode_bytes, plain
 if TYPE_CHECKING:
     import pandas
     import polars
-
-    Frame: TypeAlias = "pandas.DataFrame | polars.DataFrame | Iterable[Mapping[str, Any]]"
-else:
-    Frame: TypeAlias = "Iterable[Mapping[str, Any]]"
+    import pyarrow
 
 
-def _library(name: str) -> Any:
+class ArrowStream(Protocol):
+    """A table of Arrow, a frame of pandas or Polars, a relation of DuckDB and so on."""
+
+    def __arrow_c_stream__(self, requested_schema: Any = None) -> Any: ...
+
+
+Frame: TypeAlias = ArrowStream | Iterable[Mapping[str, Any]]
+
+
+def library(name: str) -> Any:
+    """A module that the client does not depend on."""
     try:
         return import_module(name)
     except ModuleNotFoundError as error:
         if error.name != name:
             raise
         raise HedgerowError(
-            f"This needs {name}", code="not_installed", fix=f"pip install 'hedgerow[{name}]'"
+            f"This needs {name}", code="not_installed", fix=f"pip install {name}"
         ) from error
 
 
@@ -57,7 +65,7 @@ def _have_zone(values: Iterable[Any]) -> set[bool]:
 
 def to_pandas(names: Sequence[str], rows: Sequence[tuple[Any, ...]]) -> pandas.DataFrame:
     """A pandas frame. Whole numbers and truth values stay so if some are missing."""
-    pd = _library("pandas")
+    pd = library("pandas")
     return cast(
         "pandas.DataFrame",
         pd.DataFrame(
@@ -89,7 +97,7 @@ def _pandas(pd: Any, values: list[Any]) -> Any:
 
 def to_polars(names: Sequence[str], rows: Sequence[tuple[Any, ...]]) -> polars.DataFrame:
     """A Polars frame."""
-    pl = _library("polars")
+    pl = library("polars")
     return cast(
         "polars.DataFrame", pl.DataFrame([_polars(pl, *each) for each in _columns(names, rows)])
     )
@@ -113,6 +121,26 @@ def _polars(pl: Any, name: str, values: list[Any]) -> Any:
     if len(kinds) == 1 and kinds <= {list, dict, Node, Edge}:
         return pl.Series(name, [_nested(value) for value in values], strict=False)
     return pl.Series(name, [None if value is None else str(value) for value in values], pl.String)
+
+
+def to_arrow(names: Sequence[str], rows: Sequence[tuple[Any, ...]]) -> pyarrow.Table:
+    """A table of Arrow."""
+    pa = library("pyarrow")
+    return pa.table([_arrow(pa, values) for _, values in _columns(names, rows)], list(names))
+
+
+def _arrow(pa: Any, values: list[Any]) -> Any:
+    kinds = _kinds(values)
+    if kinds == {Duration} and not any(value and value.months for value in values):
+        return pa.array([value and value.timedelta() for value in values], pa.duration("us"))
+    # Arrow would drop the zones of times, and take 1 for 1.0 but also for a date
+    has_zones = _have_zone(values) if kinds in ({datetime}, {time}) else set()
+    is_uniform = len(kinds) < 2 or kinds in ({int, float}, {int, Decimal})
+    if is_uniform and len(has_zones) < 2 and (kinds, has_zones) != ({time}, {True}):
+        with suppress(pa.ArrowException, OverflowError):
+            plain_kinds = kinds <= {bool, int, float, str}
+            return pa.array(values if plain_kinds else [_nested(value) for value in values])
+    return pa.array([None if value is None else str(value) for value in values], pa.string())
 
 
 def _nested(value: Any) -> Any:
@@ -181,6 +209,11 @@ def _row(kind: str, name: str, values: dict[str, Any]) -> str:
     return f'"from": {begin}, "to": {end}, "data": {_dump(values)}'
 
 
+def parameter(value: Any) -> Any:
+    """The value of a parameter, in which a frame is a list of maps."""
+    return list(_records(value)) if hasattr(value, "columns") else value
+
+
 def _records(data: Any) -> Iterator[dict[str, Any]]:
     """The rows as new dictionaries."""
     module = type(data).__module__.partition(".")[0]
@@ -190,11 +223,16 @@ def _records(data: Any) -> Iterator[dict[str, Any]]:
         yield from data.collect().iter_rows(named=True)
     elif module == "polars" and hasattr(data, "iter_rows"):
         yield from data.iter_rows(named=True)
+    elif hasattr(data, "to_dicts"):
+        yield from data.to_dicts()
+    elif hasattr(data, "__arrow_c_stream__"):
+        for batch in library("pyarrow").RecordBatchReader.from_stream(data):
+            yield from batch.to_pylist()
     elif isinstance(data, (str, bytes, Mapping)) or not isinstance(data, Iterable):
         raise InvalidRequestError(
             f"A {type(data).__name__} has no rows",
             code="invalid_request",
-            fix="pass a frame of pandas or Polars, or a list of dictionaries",
+            fix="pass a frame of pandas, Polars or Arrow, or a list of dictionaries",
         )
     else:
         yield from (dict(row) for row in data)

@@ -14,6 +14,7 @@ import time
 from collections.abc import Mapping
 from contextlib import suppress
 from importlib.metadata import version
+from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
@@ -175,8 +176,8 @@ class ManagedNode:
     def _take(self) -> _Hold:
         hold = self._join_or_start()
         running = hold.welcome["settings"]
-        own = {**self._settings, "version": version("hedgerow")}
-        theirs = {**running, "version": hold.welcome["version"].removesuffix("-SNAPSHOT")}
+        own = {**self._settings, "version": version("hedgerow-client")}
+        theirs = {**running, "version": hold.welcome["version"].replace("-SNAPSHOT", "+snapshot")}
         if differing := [
             f"{name} {_shown(name, theirs.get(name))}, not {_shown(name, value)}"
             for name, value in own.items()
@@ -254,6 +255,8 @@ class ManagedNode:
         environment = {
             name: value for name, value in os.environ.items() if not name.startswith("HEDGEROW_")
         }
+        # the launcher needs bash and coreutils
+        environment["PATH"] = os.pathsep.join(filter(None, [environment.get("PATH"), os.defpath]))
         environment["HEDGEROW_MANAGED"] = json.dumps(self._settings)
         environment["HEDGEROW_HEAP"] = self._settings.get("heap", "")
         self._output.parent.mkdir(mode=0o700, exist_ok=True)
@@ -304,13 +307,15 @@ def _prepare(directory: Path) -> None:
 
 def _launcher() -> str:
     distribution = os.environ.get("HEDGEROW_DISTRIBUTION")
+    if not distribution and (wheel := find_spec("hedgerow_node")) and wheel.origin:
+        distribution = os.path.dirname(wheel.origin)
     found = shutil.which("hedgerow", path=distribution and os.path.join(distribution, "bin"))
     if not found:
         raise UnavailableError(
             "The command 'hedgerow', which runs the node, was not found",
             code="unavailable",
-            fix="run './hedgerow install' in a clone, or set HEDGEROW_DISTRIBUTION to an archive"
-            " that you have unpacked",
+            fix="in a clone of Hedgerow, run './hedgerow package' and"
+            " 'pip install dist/target/wheels/*.whl'",
         )
     return found
 

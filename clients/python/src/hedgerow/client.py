@@ -16,7 +16,7 @@ from ._frames import Frame, write_records
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .automation import Task, Webhooks, _body
-from .errors import HedgerowError, InvalidRequestError, NotFoundError
+from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 from .fleet import Fleet
 from .graph import Graph, schema_text
 from .models import ArchivedBackup, DeletedGraph, GraphInfo, Import, Token
@@ -103,6 +103,7 @@ class Client:
         zone: str | None = None,
         cell: str | None = None,
         parent: str | None = None,
+        exist_ok: bool = False,
         key: str | None = None,
     ) -> Graph:
         """Creates a graph.
@@ -115,11 +116,22 @@ class Client:
             zone: A zone in which its cell has a node.
             cell: Its cell.
             parent: A graph with which it stays in one cell.
+            exist_ok: Returns a graph of this name as it is, unless it differs from ``schema``.
             key: The idempotency key.
         """
         where = _body(tier=tier, zone=zone, cell=cell, parent=parent)
         body = {"name": name, "placement": where, **({} if schema is None else schema_text(schema))}
-        self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
+        try:
+            self._transport.json(Call("POST", path("graphs"), body=body, key=key or new_key()))
+        except ConflictError as error:
+            if not exist_ok or error.code != "already_exists":
+                raise
+            if schema is not None and self.graph(name).plan_schema(schema).details:
+                raise ConflictError(
+                    f"The graph {name} exists with another schema",
+                    code=error.code,
+                    fix="migrate it with apply_schema",
+                ) from error
         return self.graph(name)
 
     def import_frames(

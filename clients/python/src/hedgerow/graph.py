@@ -4,18 +4,20 @@ from __future__ import annotations
 
 import os
 import tempfile
-from collections.abc import Iterable, Mapping
-from contextlib import ExitStack, suppress
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import date, datetime, timedelta
 from pathlib import Path
-from typing import IO, Any, Literal, TypeAlias
+from typing import IO, TYPE_CHECKING, Any, Literal, TypeAlias
 
 import httpx
 
+from . import _networkx
 from ._frames import Frame, write_rows
 from ._json import build
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
+from .draft import Draft
 from .errors import HedgerowError, InvalidRequestError
 from .models import (
     Branch,
@@ -37,6 +39,9 @@ from .result import Result, ResultStream
 from .reviews import Reviews
 from .search import SearchResult, search_result
 from .stored import StoredQueries, encode_parameters, gq_file
+
+if TYPE_CHECKING:
+    import networkx
 
 #: A branch, a tag, the id of a commit, or a time.
 View: TypeAlias = str | datetime | date
@@ -97,7 +102,7 @@ class Graph:
 
         Args:
             cypher: The query.
-            parameters: The values of ``$name`` in the query.
+            parameters: The values of ``$name`` in the query. A frame is a list of maps.
             at: What the query reads. A query that changes the graph needs a branch.
             timeout: Seconds, at most 300. This is the default.
             max_rows: The result has at most so many rows, and ``truncated`` says if there are more.
@@ -291,8 +296,8 @@ class Graph:
         """Writes frames as one commit, or nothing if one row is invalid.
 
         Args:
-            nodes: The rows by node type: frames of pandas or Polars, or dictionaries. Each column
-                is a property.
+            nodes: The rows by node type: frames of pandas, Polars or Arrow, or dictionaries. Each
+                column is a property.
             edges: The rows by edge type. ``from`` and ``to`` have the keys of the nodes.
                 A type with several ends is ``Source:TYPE:Target``. The columns of properties that
                 are called ``from`` or ``to`` have these names in backticks.
@@ -326,6 +331,88 @@ class Graph:
             return build(
                 Commit, await_written(call, self._transport, f"load {self.name}", progress)
             )
+
+    def load_networkx(
+        self,
+        graph: networkx.Graph,
+        *,
+        label: str = "Node",
+        type: str = "RELATED_TO",
+        key: str = "id",
+        at: str = "main",
+        message: str | None = None,
+        progress: bool | None = None,
+    ) -> Commit:
+        """Writes a graph of NetworkX as one commit. Attributes become properties.
+
+        An undirected edge is written once. A second load updates the rows of the first.
+
+        Args:
+            graph: Of any of the four classes.
+            label: Of the nodes without the attribute ``_labels``; in a typed graph, their type.
+            type: Of the edges without the attribute ``_type``.
+            key: The property for the name of a node, unless that is from ``to_networkx``.
+            at: The branch.
+            message: The message of the commit.
+            progress: Whether to show a progress bar. Default: on a terminal and in a notebook.
+        """
+        schema = self._get("schema", at=at)
+        if schema.get("open"):
+            rows = _networkx.open_rows(graph, label, type, key)
+        else:
+            names = [each["name"] for each in schema["edges"]]
+            rows = _networkx.typed_rows(graph, label, type, key, names)
+        return self.load(*rows, at=at, message=message, progress=progress)
+
+    def to_networkx(self, key: str | None = None, *, at: View = "main") -> networkx.MultiDiGraph:
+        """All nodes and edges of a view. See :meth:`Result.to_networkx`."""
+        cypher = "MATCH (x) RETURN x UNION ALL MATCH ()-[x]->() RETURN x"
+        return self.query(cypher, at=at).to_networkx(key)
+
+    @contextmanager
+    def branch(
+        self,
+        name: str | None = None,
+        *,
+        of: str = "main",
+        then: Literal["merge", "review", "keep"] = "merge",
+        message: str | None = None,
+    ) -> Iterator[Draft]:
+        """A new branch for a ``with`` statement. An exception deletes it, and nothing has changed.
+
+        Others see none of its writes before the merge, and then all. Unlike a transaction it locks
+        nothing, and its reads are not validated.
+
+        Args:
+            name: By default a random one below ``draft/``.
+            of: The branch where it begins, and into which it is merged.
+            then: At the end, ``merge`` merges and deletes it, and ``review`` asks for its merge.
+            message: Of the merge or the review.
+
+        Raises:
+            ConflictError: The name is taken.
+            MergeConflictError: ``of`` has changed the same properties. After any failure of the
+                merge, the branch stays for :meth:`merge`.
+        """
+        if then not in ("merge", "review", "keep") or (then == "keep" and message):
+            raise InvalidRequestError(
+                f"then={then!r} is not possible here",
+                code="invalid_request",
+                fix="use 'merge' or 'review', or 'keep' without a message",
+            )
+        created = self.create_branch(name or f"draft/{new_key()[:12]}", of)
+        draft = Draft(self, created.name, created.commit)
+        try:
+            yield draft
+        except BaseException:
+            with suppress(HedgerowError):
+                self.delete_branch(draft.name)
+            raise
+        if then == "merge":
+            draft.merged = self.merge(draft.name, of, message=message)
+            self.delete_branch(draft.name)
+        elif then == "review":
+            draft.review = self.reviews.open(draft.name, of, message=message or "")
 
     def branches(self) -> list[Branch]:
         """The branches, ordered by name."""

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, overload
 
 import httpx
 
-from . import _frames
+from . import _drawing, _frames, _networkx
 from ._display import count_text, html_table, text_table
 from ._json import build
 from ._transport import IncompleteResponseError, Transport, json_lines
@@ -17,8 +17,10 @@ from .models import Counts, counts_text
 from .values import decode
 
 if TYPE_CHECKING:
+    import networkx
     import pandas
     import polars
+    import pyarrow
 
 _SHOWN = 20
 
@@ -147,6 +149,29 @@ class Result(Sequence[Row]):
         """
         return _frames.to_polars(self.columns, self.rows)
 
+    def to_arrow(self) -> pyarrow.Table:
+        """The rows as a table of Arrow. Nodes and edges become structs, and mixed columns text."""
+        return _frames.to_arrow(self.columns, self.rows)
+
+    def __arrow_c_stream__(self, requested_schema: Any = None) -> Any:
+        """For libraries that read Arrow's PyCapsule interface, such as DuckDB. Needs pyarrow."""
+        return self.to_arrow().__arrow_c_stream__(requested_schema)
+
+    def to_networkx(self, key: str | None = None) -> networkx.MultiDiGraph:
+        """The nodes, edges and paths in the rows, also inside lists and maps, each of them once.
+
+        Attributes are the properties, and ``_labels`` of a node or ``_type`` of an edge. ``_id`` or
+        ``_key`` identifies it for :meth:`Graph.load_networkx`.
+
+        Args:
+            key: The property that names a node. Without it, and for the end of an edge that is not
+                in the rows: ``(type, key)``, or in an open graph the element id.
+
+        Raises:
+            InvalidRequestError: A node lacks ``key``, or two have the same value.
+        """
+        return _networkx.to_networkx(self.rows, key)
+
     def _foot(self) -> str:
         rows = (
             f"{len(self.rows):,} and more rows" if self.truncated else count_text(len(self), "row")
@@ -159,7 +184,8 @@ class Result(Sequence[Row]):
         return text_table(self.columns, self.rows[:_SHOWN], self._foot())
 
     def _repr_html_(self) -> str:
-        return html_table(self.columns, self.rows[:_SHOWN], self._foot())
+        table = html_table(self.columns, self.rows[:_SHOWN], self._foot())
+        return _drawing.svg(self.rows) + table
 
 
 class ResultStream(Iterator[Row]):

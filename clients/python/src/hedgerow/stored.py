@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, Literal
 
+from ._frames import parameter
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .errors import InvalidRequestError
@@ -83,7 +84,7 @@ def encode_parameters(parameters: Mapping[str, Any] | None) -> dict[str, Any]:
     values = {}
     for name, value in (parameters or {}).items():
         try:
-            values[name] = encode(value)
+            values[name] = encode(parameter(value))
         except TypeError as error:
             raise InvalidRequestError(f"${name}: {error}", code="invalid_request") from error
     return values

@@ -66,7 +66,8 @@ class Edge(_Entity):
         target: The key of the node where it ends.
         properties: The properties that have a value.
         edge: The type's name in rows, such as ``Person:LIKES:Post``, if it is not ``type``.
-        id: In an open graph, its element id.
+        id: Its element id.
+        ends: In a typed graph, the types of the nodes ``source`` and ``target``.
     """
 
     type: str
@@ -75,6 +76,7 @@ class Edge(_Entity):
     properties: dict[str, Any]
     edge: str | None = field(default=None, repr=False)
     id: str | None = field(default=None, repr=False)
+    ends: tuple[str, ...] = field(default=(), repr=False, compare=False)
 
     def __hash__(self) -> int:
         return hash((self.type, self.source, self.target))
@@ -229,6 +231,7 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
         _properties(json),
         json.get("edge"),
         json.get("id"),
+        tuple(json.get("ends", ())),
     ),
     "$path": _path,
     "$map": lambda json: {name: decode(value) for name, value in json.items()},

@@ -532,8 +532,9 @@ class CommandsTest {
         }
 
         assertThat(run("help")).isZero();
-assertThat(out()).contains(pages);
-assertThat(pages).hasSizeGreaterThanOrEqualTo(5)
+        assertThat(out()).contains(pages);
+        assertThat(pages)
+                .hasSizeGreaterThanOrEqualTo(5)
                 .doesNotHaveDuplicates()
                 .allSatisfy(page -> {
                     node.forget();

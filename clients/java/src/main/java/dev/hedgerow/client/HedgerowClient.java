@@ -13,12 +13,12 @@ import java.util.function.Function;
 
 /** Client for a node. Calls block. It is thread-safe. */
 public final class HedgerowClient {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Transport transport;
     private final Environment environment;
 
-    private HedgerowClient(Transport transport, Environment environment) {
+    HedgerowClient(Transport transport, Environment environment) {
         this.transport = transport;
         this.environment = environment;
     }

@@ -1,6 +1,5 @@
 package dev.hedgerow.columns;
 
-import dev.hedgerow.harness.Scale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +15,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;

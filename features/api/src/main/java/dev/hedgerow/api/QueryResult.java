@@ -105,7 +105,8 @@ public record QueryResult(
      * @param type the relationship type
      * @param edge the type's name in rows, such as {@code Person:LIKES:Post}, if it is not {@code
      *     type}
-     * @param id only in an open graph: its element id
+     * @param id in an open graph, and with typed values: its element id
+     * @param ends in a typed graph with typed values: the types of its first and last node
      */
     public record EdgeCell(
             String type,
@@ -113,7 +114,8 @@ public record QueryResult(
             Optional<Object> from,
             Optional<Object> to,
             Map<String, @Nullable Object> properties,
-            Optional<String> id) {}
+            Optional<String> id,
+Optional<List<String>> ends) {}
 
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}

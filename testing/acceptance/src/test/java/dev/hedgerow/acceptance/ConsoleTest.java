@@ -117,8 +117,8 @@ final class ConsoleTest {
     }
 
     private String run(String script, Path distribution, String... lastStep) throws IOException {
-ProcessBuilder browser = browser(script);
-browser.command().addAll(List.of(lastStep));
+        ProcessBuilder browser = browser(script);
+        browser.command().addAll(List.of(lastStep));
         try (var node =
                 new PackagedNode(distribution, folder.resolve("data"), Environment.system())) {
             node.start();
@@ -127,14 +127,15 @@ browser.command().addAll(List.of(lastStep));
     }
 
     @Test
-@SystemTier
-void queriesWorkInABrowser() throws IOException {
-assertThat(run("console.js", PackagedNode.distribution(), "text from data is never HTML")).endsWith(PASSED);
-}
+    @SystemTier
+    void queriesWorkInABrowser() throws IOException {
+        assertThat(run("console.js", PackagedNode.distribution(), "text from data is never HTML"))
+                .endsWith(PASSED);
+    }
 
-@Test
-@LongTier
-void consoleWorksInABrowser() throws IOException {
+    @Test
+    @LongTier
+    void consoleWorksInABrowser() throws IOException {
         assertThat(run("console.js", PackagedNode.distribution())).endsWith(PASSED);
     }
 

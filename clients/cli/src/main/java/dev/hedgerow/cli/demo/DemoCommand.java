@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.demo;
 
+import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.session.Options;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.kernel.DurableFiles;
@@ -79,7 +80,7 @@ public final class DemoCommand {
 
     private void play(int count, boolean fleet, int port, boolean agent, boolean exit)
             throws IOException {
-        Path home = home();
+        Path home = Versions.home();
         Path folder = folder();
         DemoOutput demoOutput = new DemoOutput(terminal, environment.clock());
         Path launcher = home.resolve("bin/hedgerow");
@@ -120,15 +121,6 @@ public final class DemoCommand {
                 "The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
     }
 
-    private static Path home() {
-        String home = System.getProperty("hedgerow.home", "");
-        if (home.isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "The demo starts a node and must be run by bin/hedgerow");
-        }
-        return Path.of(home);
-    }
 
     private Path folder() throws IOException {
         Optional<Path> named = options.data;

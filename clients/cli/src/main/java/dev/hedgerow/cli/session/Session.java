@@ -1,5 +1,7 @@
 package dev.hedgerow.cli.session;
 
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
@@ -107,4 +109,11 @@ public final class Session {
                                 "The list is incomplete: no answer from the cells "
                                         + String.join(", ", names)));
     }
+
+/** Refuses the options that name a server, beside one that makes them meaningless. */
+public void requireNoAddress(String option) {
+if (!options.wish().equals(Address.AddressOptions.NONE)) {
+throw HedgerowException.of(Failure.INVALID_REQUEST, option + " cannot be combined with --url, --token or --data");
+}
+}
 }

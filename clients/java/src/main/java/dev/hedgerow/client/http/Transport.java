@@ -1,5 +1,6 @@
 package dev.hedgerow.client.http;
 
+import java.util.function.IntFunction;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Paged;
@@ -59,6 +60,7 @@ public final class Transport {
     private static final long LONGEST_PROBLEM = 1 << 20;
 
     private final Address address;
+private final IntFunction<URI> nodes;
     private final Environment environment;
     private final Duration patience;
     private final HttpClient http;
@@ -74,7 +76,13 @@ public final class Transport {
     }
 
     public Transport(Address address, Environment environment, Duration patience) {
-        this.address = address;
+this(address, address.urls()::get, environment, patience);
+}
+
+/** @param nodes where a node of the address is now; it is asked before each attempt */
+public Transport(Address address, IntFunction<URI> nodes, Environment environment, Duration patience) {
+this.address = address;
+this.nodes = nodes;
         this.environment = environment;
         this.patience = patience;
         HttpClient.Builder client =
@@ -190,7 +198,7 @@ public final class Transport {
         for (int tried = 1; ; tried++) {
             ClientException failure;
             int node = current;
-            URI url = address.urls().get(node);
+            URI url = nodes.apply(node);
             HttpRequest request = builder.uri(URI.create(url + path)).build();
             try {
                 HttpResponse<InputStream> response = sendOnce(url, request);

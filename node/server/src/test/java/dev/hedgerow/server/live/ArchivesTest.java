@@ -385,8 +385,8 @@ final class ArchivesTest {
     }
 
     @Test
-@LongTier
-void G12_latePageOfAWakeDoesNotReviveAPurgedGraph() throws Exception {
+    @LongTier
+    void G12_latePageOfAWakeDoesNotReviveAPurgedGraph() throws Exception {
         try (var s3 = SeaweedFs.start(Files.createDirectory(folder.resolve("s3")));
                 var proxy = new SlowProxy(URI.create(s3.flags().get(1)))) {
             var flags = new ArrayList<>(s3.flags());

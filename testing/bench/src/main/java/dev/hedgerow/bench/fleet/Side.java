@@ -22,17 +22,18 @@ record Side(Address address, LongSupplier cpuNanos) {
 
     /**
      * Medians over rounds of {@code count} requests on one connection, after as many rounds of
-     * warm-up. Rounds should be shorter than the moods of a disk. The CPU time is of all rounds, because its clock is coarse.
+     * warm-up. Rounds should be shorter than the moods of a disk. The CPU time is of all rounds,
+     * because its clock is coarse.
      */
     String against(Side baseline, Requests kind, int count) throws InterruptedException {
         var rounds = new ArrayList<Round>();
         for (int i = 0; i < 2 * ROUNDS; i++) {
             if (i % 2 == 0) {
-rounds.add(new Round(send(kind, 1, count), baseline.send(kind, 1, count)));
-} else {
-HttpLoad first = baseline.send(kind, 1, count);
-rounds.add(new Round(send(kind, 1, count), first));
-}
+                rounds.add(new Round(send(kind, 1, count), baseline.send(kind, 1, count)));
+            } else {
+                HttpLoad first = baseline.send(kind, 1, count);
+                rounds.add(new Round(send(kind, 1, count), first));
+            }
         }
         List<Round> warm = rounds.subList(ROUNDS, rounds.size());
         return String.format(
@@ -46,7 +47,8 @@ rounds.add(new Round(send(kind, 1, count), first));
                         round ->
                                 round.own().latencies().median()
                                         / round.baseline().latencies().median()),
-                warm.stream().mapToDouble(round -> round.own().nodeMillis()).sum() / warm.stream().mapToDouble(round -> round.baseline().nodeMillis()).sum());
+                warm.stream().mapToDouble(round -> round.own().nodeMillis()).sum()
+                        / warm.stream().mapToDouble(round -> round.baseline().nodeMillis()).sum());
     }
 
     private record Round(HttpLoad own, HttpLoad baseline) {}

@@ -1,0 +1,237 @@
+package dev.hedgerow.client;
+
+import dev.hedgerow.client.http.Hold;
+import dev.hedgerow.client.http.Json;
+import dev.hedgerow.client.http.Transport;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+
+/**
+ * Starts the node of a directory, or joins the one that runs, and holds it until {@link #close}
+ * (decision 0100). After a crash, the next request starts it again. Thread-safe.
+ */
+public final class ManagedNode implements AutoCloseable {
+    private static final Duration START_MAX = Duration.ofMinutes(4);
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final int RESTARTS_A_MINUTE = 3;
+    private static final int OUTPUT_MAX = 1 << 20;
+
+    /** Job control gives the node its own process group, which signals to ours do not reach. */
+    private static final String DETACHED = "set -m; \"$@\" & wait $!";
+
+    private final Path launcher;
+    private final Path directory;
+    private final Path output;
+    private final String version;
+    private final Environment environment;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final List<Deadline> restarts = new ArrayList<>();
+    private long outputFrom;
+    private Hold hold;
+
+    /**
+     * @param launcher {@code bin/hedgerow} of a distribution
+     * @param version of that distribution
+     * @param settings of the node, and {@code heap}; a node that runs must have them
+     * @throws ClientException INVALID_REQUEST for a file or a directory of something else;
+     *     FORBIDDEN; WRONG_STATE if its node differs; UNAVAILABLE with the reason of a failed start
+     */
+    public ManagedNode(
+            Path launcher,
+            String version,
+            Path directory,
+            Map<String, String> settings,
+            Environment environment) {
+        this.launcher = launcher;
+        this.version = version;
+        this.directory = directory.toAbsolutePath();
+        this.output = this.directory.resolve("logs/node.out");
+        this.environment = environment;
+        this.hold = take(settings, List.of("--port", "0", "--bolt-port", "0"));
+    }
+
+    /** A client with this token, or else with that of the administrator. */
+    public HedgerowClient client(Optional<String> token) {
+        Hold held = held();
+        var address = new Address(held.url(), token.or(() -> Optional.of(held.token())));
+        return new HedgerowClient(
+                new Transport(address, _ -> url(), environment, HedgerowClient.PATIENCE),
+                environment);
+    }
+
+    private URI url() {
+        return held().url();
+    }
+
+    private Hold held() {
+        lock.lock();
+        try {
+            if (!hold.isAlive()) {
+                hold.close();
+                restarts.removeIf(each -> each.passed(environment.clock()));
+                if (restarts.size() == RESTARTS_A_MINUTE) {
+                    throw ended("has ended repeatedly, and rests for a minute");
+                }
+                if (printed().contains("OutOfMemoryError")) {
+                    outputFrom = output.toFile().length();
+                    throw ended("ran out of memory: give it a larger heap");
+                }
+                restarts.add(environment.clock().deadline(Duration.ofMinutes(1)));
+                hold = take(hold.settings(), hold.formerPorts());
+            }
+            return hold;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Hold take(Map<String, String> settings, List<String> ports) {
+        Hold taken;
+        try {
+            prepare();
+            taken = joinOrStart(settings, ports);
+        } catch (AccessDeniedException e) {
+            throw ClientException.local(
+                    Failure.FORBIDDEN,
+                    "You may not use %s: choose a directory of your own".formatted(e.getFile()),
+                    e);
+        } catch (IOException e) {
+            throw ClientException.local(
+                    Failure.INPUT_OUTPUT,
+                    "%s cannot be used: %s".formatted(directory, e.getMessage()),
+                    e);
+        }
+        outputFrom = output.toFile().length();
+        var differing = new ArrayList<>(settings.keySet());
+        differing.removeIf(key -> settings.get(key).equals(taken.settings().get(key)));
+        if (!taken.version().equals(version)) {
+            differing.add("version (%s, not %s)".formatted(taken.version(), version));
+        }
+        if (!differing.isEmpty()) {
+            taken.close();
+            throw ClientException.local(
+                    Failure.WRONG_STATE,
+                    "The node of %s runs with another %s: use the same, or close it in all other processes first"
+                            .formatted(directory, String.join(", ", differing)));
+        }
+        return taken;
+    }
+
+    private void prepare() throws IOException {
+        boolean isOurs = !Files.exists(directory);
+        if (Files.isDirectory(directory)) {
+            try (Stream<Path> files = Files.list(directory)) {
+                List<String> names = files.map(file -> file.getFileName().toString()).toList();
+                isOurs =
+                        Set.of("logs", "lost+found").containsAll(names)
+                                || !Collections.disjoint(names, Set.of("lock", "store"));
+            }
+        }
+        if (!isOurs) {
+            throw ClientException.local(
+                    Failure.INVALID_REQUEST,
+                    "%s is a file, or has other files and no database: name a new or empty directory"
+                            .formatted(directory));
+        }
+        Files.createDirectories(directory.resolve("logs"));
+    }
+
+    /** Of several nodes that start at once, one gets the lock of the directory. */
+    private Hold joinOrStart(Map<String, String> settings, List<String> ports) throws IOException {
+        Deadline deadline = environment.clock().deadline(START_MAX);
+        Deadline locked = environment.clock().deadline(Duration.ofMinutes(1));
+        for (Process started = null; ; environment.clock().sleep(POLL)) {
+            Optional<Hold> taken = Hold.take(directory, environment);
+            if (taken.isPresent()) {
+                return taken.get();
+            }
+            if (deadline.passed(environment.clock())) {
+                throw ended("did not start in time");
+            }
+            if (started != null && started.isAlive()) {
+                continue;
+            }
+            if (started != null && started.exitValue() != 0) {
+                boolean isInUse = started.exitValue() == Failure.LOCKED.kind().exitCode() && printed().contains("in use");
+                if (!isInUse || Hold.isServer(directory) || locked.passed(environment.clock())) {
+                    throw ended("did not start");
+                }
+            }
+            started = start(settings, ports);
+        }
+    }
+
+    private Process start(Map<String, String> settings, List<String> ports) throws IOException {
+        var command = new ArrayList<>(List.of("bash", "-c", DETACHED, "hedgerow"));
+        command.addAll(List.of(launcher.toString(), "up", "--managed"));
+        command.addAll(List.of("--data", directory.toString()));
+        command.addAll(ports);
+        if (output.toFile().length() > OUTPUT_MAX) {
+            Files.writeString(output, "");
+        }
+        outputFrom = output.toFile().length();
+        ProcessBuilder builder =
+                new ProcessBuilder(command)
+                        .redirectInput(Path.of("/dev/null").toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(Redirect.appendTo(output.toFile()));
+        builder.environment().keySet().removeIf(name -> name.startsWith("HEDGEROW_"));
+        builder.environment().put("HEDGEROW_MANAGED", Json.MAPPER.writeValueAsString(settings));
+        builder.environment().put("HEDGEROW_HEAP", settings.getOrDefault("heap", ""));
+        return builder.start();
+    }
+
+    private String printed() {
+        try {
+            byte[] all = Files.readAllBytes(output);
+            int from = Math.clamp(outputFrom, Math.max(0, all.length - 2_000), all.length);
+            return new String(all, from, all.length - from, StandardCharsets.UTF_8).strip();
+        } catch (IOException _) {
+            return "";
+        }
+    }
+
+    private ClientException ended(String how) {
+        return ClientException.local(
+                Failure.UNAVAILABLE,
+                "The node of %s %s. See %s. %s".formatted(directory, how, output, printed()));
+    }
+
+    /** Whether the node runs, so that a request would not have to start it. */
+    public boolean isRunning() {
+        lock.lock();
+        try {
+            return hold.isAlive();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Ends the hold. The last holder returns when the node has exited. */
+    @Override
+    public void close() {
+        lock.lock();
+        try {
+            hold.close();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

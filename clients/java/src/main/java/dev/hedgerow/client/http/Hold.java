@@ -1,0 +1,151 @@
+package dev.hedgerow.client.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Ids;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A connection to a managed node that has proved that it knows the token of its directory. The
+ * server's {@code Holds} describes the protocol. Not thread-safe.
+ */
+public final class Hold implements AutoCloseable {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final int ANSWER_MILLIS = 10_000;
+    private static final int EXIT_MILLIS = 60_000;
+
+    private final SocketChannel channel;
+    private final String token;
+    private final JsonNode welcome;
+
+    private Hold(SocketChannel channel, String token, JsonNode welcome) {
+        this.channel = channel;
+        this.token = token;
+        this.welcome = welcome;
+    }
+
+    /** Empty unless such a node listens. */
+    public static Optional<Hold> take(Path directory, Environment environment) throws IOException {
+        SocketChannel channel = SocketChannel.open();
+        try {
+            int port = announced(directory).path("holds").asInt(0);
+            String token = Files.readString(directory.resolve("token")).strip();
+            channel.socket().connect(new InetSocketAddress(LOOPBACK, port), ANSWER_MILLIS);
+            channel.socket().setSoTimeout(ANSWER_MILLIS);
+            var lines =
+                    new BufferedReader(
+                            new InputStreamReader(channel.socket().getInputStream(), UTF_8));
+            String own = new Ids(environment).body();
+            String greeting = own + " " + proof(token, "holder", port, lines.readLine()) + "\n";
+            channel.socket().getOutputStream().write(greeting.getBytes(UTF_8));
+            String[] answer = Objects.requireNonNullElse(lines.readLine(), "").split(" ", 2);
+            byte[] expected = proof(token, "node", port, own).getBytes(UTF_8);
+            if (answer.length == 2 && MessageDigest.isEqual(answer[0].getBytes(UTF_8), expected)) {
+                return Optional.of(new Hold(channel, token, Json.MAPPER.readTree(answer[1])));
+            }
+        } catch (IOException | JacksonException | IllegalArgumentException _) {
+            // it starts, stops, or has died
+        }
+        channel.close();
+        return Optional.empty();
+    }
+
+    /** Whether the node that has announced itself in a directory takes no holds. */
+    public static boolean isServer(Path directory) {
+        try {
+            return announced(directory).has("url") && !announced(directory).has("holds");
+        } catch (IOException | JacksonException _) {
+            return false;
+        }
+    }
+
+    private static JsonNode announced(Path directory) throws IOException {
+        return Json.MAPPER.readTree(Files.readAllBytes(directory.resolve("node.json")));
+    }
+
+    private static String proof(String token, String role, int port, String nonce) {
+        try {
+            var mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(token.getBytes(UTF_8), mac.getAlgorithm()));
+            return HexFormat.of()
+                    .formatHex(mac.doFinal((role + " " + port + " " + nonce).getBytes(UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM has HMAC with SHA-256", e);
+        }
+    }
+
+    /** Of the administrator. */
+    public String token() {
+        return token;
+    }
+
+    public URI url() {
+        return URI.create(welcome.path("url").asString());
+    }
+
+    public String version() {
+        return welcome.path("version").asString();
+    }
+
+    public Map<String, String> settings() {
+        return Json.MAPPER.readerForMapOf(String.class).readValue(welcome.path("settings"));
+    }
+
+    /** The flags with which a successor gets the same ports, as far as they are free. */
+    public List<String> formerPorts() {
+        int bolt = welcome.path("boltPort").asInt();
+        return List.of("--port", ifFree(url().getPort()), "--bolt-port", ifFree(bolt));
+    }
+
+    private static String ifFree(int port) {
+        try (var probe = new ServerSocket()) {
+            probe.bind(new InetSocketAddress(LOOPBACK, port));
+            return Integer.toString(port);
+        } catch (IOException _) {
+            return "0";
+        }
+    }
+
+    /** Whether the process still has its end, and so its ports. */
+    public boolean isAlive() {
+        try {
+            channel.configureBlocking(false);
+            return channel.read(ByteBuffer.allocate(1)) >= 0;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /** Returns when the node has counted it, and after the last hold when it has exited. */
+    @Override
+    public void close() {
+        try (channel) {
+            channel.configureBlocking(true);
+            channel.shutdownOutput().socket().setSoTimeout(EXIT_MILLIS);
+            var _ = channel.socket().getInputStream().read();
+        } catch (IOException _) {
+            // it is gone already
+        }
+    }
+}

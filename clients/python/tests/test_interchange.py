@@ -1,0 +1,174 @@
+"""Branches in `with`, NetworkX, Arrow and drawings, on typed and open graphs."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import uuid
+from datetime import date
+from pathlib import Path
+from xml.etree import ElementTree
+
+import networkx
+import pandas
+import polars
+import pytest
+from conftest import ROOT, Node
+
+import hedgerow
+
+NAMES = "MATCH (c:Customer) RETURN c.id_ AS id ORDER BY id"
+#: Both types have the same keys, and edges can be parallel.
+POSTS = """
+node Person { id: I64 @key }
+node Post { id: I64 @key  on: Date? }
+edge LIKES: Person -> Post { stars: I64? }
+edge LIKES: Person -> Person { stars: I64? }
+edge WROTE: Person -> Post
+"""
+WRITE = """CREATE (p:Person {id: 1}), (t:Post {id: 1, on: date('2024-02-29')}),
+    (p)-[:LIKES {stars: 5}]->(t), (p)-[:LIKES]->(p), (p)-[:WROTE]->(t), (:Post {id: 2})"""
+CONTENT = """MATCH (a) OPTIONAL MATCH (a)-[r]->(b)
+    RETURN labels(a) AS l, properties(a) AS p, type(r) AS t, properties(r), labels(b) AS m, b.id
+    ORDER BY l, p.id, t, m"""
+
+
+def new(db: hedgerow.Client, schema: str | None = None) -> hedgerow.Graph:
+    return db.create_graph(f"g{uuid.uuid4().hex}", schema)
+
+
+def test_branch_is_merged_at_the_end_and_discarded_by_an_exception(shop: hedgerow.Graph) -> None:
+    with shop.branch(message="Ada") as draft:
+        draft.load({"Customer": [{"id_": "ada"}]})
+        shop.query("CREATE (:Customer {id_: 'bob'})")
+        assert [str(each) for each in draft.diff().changes] == ["insert Customer ada"]
+        assert shop.query(NAMES).column("id") == ["bob"]
+    with pytest.raises(hedgerow.QueryError), shop.branch() as failed:
+        failed.query(f"{failed.query('CREATE (:Customer {id_: $id})', {'id': 'cy'})}")
+    with shop.branch():
+        pass
+
+    assert draft.merged
+    assert draft.merged.message == "Ada"
+    assert shop.query(NAMES).column("id") == ["ada", "bob"]
+    assert [each.name for each in shop.branches()] == ["main"]
+
+
+def test_branch_stays_after_a_conflict_and_for_a_review(shop: hedgerow.Graph) -> None:
+    shop.query("CREATE (:Customer {id_: 'ada'})")
+    visit = "MATCH (c:Customer) SET c.visits = $n"
+
+    with pytest.raises(hedgerow.MergeConflictError), shop.branch("mine") as draft:  # noqa: PT012
+        draft.query(visit, {"n": 1})
+        shop.query(visit, {"n": 2})
+    with pytest.raises(hedgerow.ConflictError), shop.branch("mine"):
+        pass
+    with shop.branch("asked", then="review") as asked:
+        asked.query(visit, {"n": 3})
+
+    assert asked.review
+    assert [
+        shop.query("MATCH (c) RETURN c.visits", at=at).scalar() for at in ("mine", "main", "asked")
+    ] == [1, 2, 3]
+
+
+def test_graph_that_exists_is_returned_only_with_its_schema(db: hedgerow.Client) -> None:
+    name = new(db, POSTS).name
+
+    assert db.create_graph(name, POSTS, exist_ok=True).name == name
+    with pytest.raises(hedgerow.ConflictError, match="another schema"):
+        db.create_graph(name, POSTS + "node Tag { id: I64 @key }", exist_ok=True)
+    with pytest.raises(hedgerow.ConflictError):
+        db.create_graph(name, POSTS)
+
+
+@pytest.mark.parametrize("schema", [POSTS, None], ids=["typed", "open"])
+def test_graph_survives_a_trip_through_networkx(db: hedgerow.Client, schema: str | None) -> None:
+    first, second = new(db, schema), new(db, schema)
+    first.query(WRITE)
+
+    graph = first.to_networkx()
+    second.load_networkx(graph)
+
+    assert (len(graph), graph.size(), networkx.number_of_selfloops(graph)) == (3, 3, 1)
+    assert second.query(CONTENT).rows == first.query(CONTENT).rows
+    assert not first.load_networkx(graph).counts
+    twice = first.query("MATCH p = ()-[r]->() RETURN p, [r], {r: r}").to_networkx()
+    assert (len(twice), twice.size()) == (2, 3)
+    with pytest.raises(hedgerow.InvalidRequestError, match="does not identify"):
+        first.to_networkx(key="id")
+
+
+def test_distances_equal_those_of_networkx(db: hedgerow.Client) -> None:
+    original = networkx.MultiGraph(networkx.les_miserables_graph())
+    original.add_edge("Myriel", "Napoleon", since=date(1804, 12, 2))
+    graph = new(db)
+
+    graph.load_networkx(original, label="Character", key="name")
+
+    found = graph.query(
+        "MATCH p = ANY SHORTEST (:Character {name: 'Myriel'})--*(b) RETURN b.name, length(p)"
+    )
+    assert dict(list(found)) == networkx.shortest_path_length(original, "Myriel")
+    assert graph.to_networkx("name").size() == original.size()
+    assert not graph.load_networkx(original, label="Character", key="name").counts
+
+
+def test_frame_is_a_parameter(db: hedgerow.Client) -> None:
+    graph = new(db)
+    columns = {"a": [1, 2], "b": ["x", None]}
+
+    for frame in (pandas.DataFrame(columns), polars.DataFrame(columns)):
+        rows = graph.query("UNWIND $rows AS r RETURN r.a, r.b", {"rows": frame})
+        assert rows.rows == [(1, "x"), (2, None)]
+
+
+def test_arrow_goes_in_and_out(shop: hedgerow.Graph, node: Node) -> None:
+    readers = next(Path(sys.prefix).parent.glob("readers/lib/*/site-packages"), None)
+    if not readers:
+        pytest.skip("testing/install-clients has not installed pyarrow")
+    code = f"""
+import datetime, decimal, duckdb, hedgerow, pyarrow as pa
+shop = hedgerow.connect(data={str(node.data)!r}).graph({shop.name!r})
+table = pa.table({{
+    "id_": ["a", "b"], "visits": [2**62, None], "tags": [["x"], []],
+    "born": [datetime.date(2000, 2, 29), None],
+    "spent": pa.array([decimal.Decimal("1.50"), None], pa.decimal128(3, 2)),
+    "seen": [datetime.datetime(2020, 1, 1, tzinfo=datetime.timezone.utc), None],
+}})
+shop.load({{"Customer": table}})
+columns = ", ".join(f"c.{{name}} AS {{name}}" for name in table.column_names)
+result = shop.query(f"MATCH (c:Customer) RETURN {{columns}} ORDER BY id_")
+assert result.to_arrow().equals(table), result.to_arrow()
+assert duckdb.sql("SELECT max(visits) FROM result").fetchall() == [(2**62,)]
+mixed = shop.query("UNWIND [date('2020-01-01'), 1] AS x RETURN x").to_arrow()
+assert mixed["x"].to_pylist() == ["2020-01-01", "1"]
+"""
+    subprocess.run(
+        [sys.executable, "-c", code], env=os.environ | {"PYTHONPATH": str(readers)}, check=True
+    )
+
+
+@pytest.mark.parametrize("schema", [POSTS, None], ids=["typed", "open"])
+def test_connected_nodes_are_drawn(db: hedgerow.Client, schema: str | None) -> None:
+    graph = new(db, schema)
+    graph.query(WRITE)
+
+    html = graph.query("MATCH p = ()-->() RETURN p")._repr_html_()
+
+    drawing = ElementTree.fromstring(f"<all>{html}</all>")
+    assert [len(drawing.findall(f".//{tag}")) for tag in ("circle", "path", "table")] == [2, 3, 1]
+    assert "<svg" not in graph.query("MATCH (n) RETURN n")._repr_html_()
+
+
+def test_text_in_a_drawing_is_never_html(db: hedgerow.Client) -> None:
+    made = new(db).query("CREATE p = (:`<b>` {name: '<b>'})-[:`<b>`]->() RETURN p")
+
+    assert "<svg" in made._repr_html_()
+    assert "<b>" not in made._repr_html_()
+
+
+def test_types_are_complete() -> None:
+    mypy = [sys.executable, "-m", "mypy", "--cache-dir", os.devnull, "src"]
+    subprocess.run(mypy, cwd=ROOT / "clients/python", check=True)

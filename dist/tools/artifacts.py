@@ -1,0 +1,208 @@
+"""Writes the archive, the wheels, the SBOM and their checksums (decision 0101).
+
+Run by `package`, which has put a Java runtime and the client's wheel into STAGING:
+artifacts.py STAGING OUTPUT [--slim]. Entries are sorted, and have fixed times and modes.
+"""
+
+import base64
+import gzip
+import hashlib
+import io
+import json
+import platform
+import re
+import shutil
+import sys
+import tarfile
+import zipfile
+from collections.abc import Iterable
+from datetime import datetime
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+POM = (ROOT / "pom.xml").read_text("utf-8")
+VERSION = re.findall(r"^  <version>(.*)</version>", POM, re.MULTILINE)[0]
+TIME = datetime.fromisoformat(re.findall(r"outputTimestamp>(.*)Z<", POM)[0] + "+00:00")
+# PyPI refuses local versions, so no package of a stranger can satisfy a dependency on ours.
+WHEEL_VERSION = VERSION.replace("-SNAPSHOT", "+snapshot")
+#: PyPI's limit.
+WHEEL_BYTES_MAX = 100_000_000
+
+ONNX = re.compile(r"lib/(hedgerow-onnx|onnxruntime-.*|tokenizers-.*)\.jar")
+EC2 = re.compile(r"lib/(hedgerow-ec2|ec2-.*)\.jar")
+NATIVE = re.compile(r".*\.(so|dylib|jnilib)")
+
+MACHINE = f"{platform.system().lower()}-{platform.machine()}"
+#: The tag of the wheels, that of the wheel with ONNX, and the names of the native libraries.
+PLATFORMS = {
+    "linux-x86_64": ("manylinux_2_17_x86_64", "manylinux_2_27_x86_64", r"linux64|x86_64|amd64|x64"),
+    "linux-aarch64": ("manylinux_2_17_aarch64", "manylinux_2_27_aarch64", r"linux.*aarch.?64"),
+    "darwin-arm64": ("macosx_14_0_arm64", "macosx_14_0_arm64", r"osx|darwin|mac"),
+}
+
+#: The content of files, and whether they are executable, by their paths.
+Files = dict[str, tuple[bytes, bool]]
+
+
+def read(folder: Path, prefix: str = "") -> Files:
+    """Follows links, which wheels cannot have."""
+    return {
+        prefix + file.relative_to(folder).as_posix(): (
+            file.read_bytes(),
+            bool(file.stat().st_mode & 0o100),
+        )
+        for file in folder.rglob("*")
+        if file.is_file()
+    }
+
+
+def write_archive(output: Path, name: str, files: Files) -> Path:
+    archive = output / f"{name}.tar.gz"
+    with (
+        gzip.GzipFile(archive, "wb", compresslevel=6, mtime=0) as compressed,
+        tarfile.open(fileobj=compressed, mode="w") as tar,
+    ):
+        for path, (content, is_executable) in sorted(files.items()):
+            entry = tarfile.TarInfo(f"{name}/{path}")
+            entry.size, entry.mtime = len(content), int(TIME.timestamp())
+            entry.mode = 0o755 if is_executable else 0o644
+            tar.addfile(entry, io.BytesIO(content))
+    return archive
+
+
+def zipped(files: Iterable[tuple[str, tuple[bytes, bool]]]) -> bytes:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w") as archive:
+        for path, (content, is_executable) in files:
+            entry = zipfile.ZipInfo(path, TIME.timetuple()[:6])
+            entry.external_attr = (0o100755 if is_executable else 0o100644) << 16
+            archive.writestr(entry, content, zipfile.ZIP_DEFLATED)
+    return buffer.getvalue()
+
+
+def without_foreign_libraries(jar: bytes) -> bytes:
+    with zipfile.ZipFile(io.BytesIO(jar)) as archive:
+        names = archive.namelist()
+        own = re.compile(PLATFORMS[MACHINE][2], re.IGNORECASE)
+        kept = [name for name in names if not NATIVE.fullmatch(name) or own.search(name)]
+        if kept == names:
+            return jar
+        return zipped((name, (archive.read(name), False)) for name in kept)
+
+
+def write_wheel(folder: Path, name: str, tag: str, files: Files, metadata: list[str]) -> None:
+    """All wheels install into the package `hedgerow_node`, which so becomes a distribution."""
+    stem = f"{name.replace('-', '_')}-{WHEEL_VERSION}"
+    head = ["Metadata-Version: 2.4", f"Name: {name}", f"Version: {WHEEL_VERSION}"]
+    texts = {
+        "METADATA": [*head, "Requires-Python: >=3.10", *metadata],
+        "WHEEL": ["Wheel-Version: 1.0", "Root-Is-Purelib: false", f"Tag: py3-none-{tag}"],
+    }
+    if name == "hedgerow":
+        texts["entry_points.txt"] = ["[console_scripts]", "hedgerow = hedgerow_node:main"]
+    entries = [
+        (
+            f"hedgerow_node/{path}",
+            (without_foreign_libraries(content) if path.endswith(".jar") else content, executable),
+        )
+        for path, (content, executable) in sorted(files.items())
+    ]
+    for file, lines in texts.items():
+        entries.append((f"{stem}.dist-info/{file}", ("\n".join([*lines, ""]).encode(), False)))
+    record = ""
+    for path, (content, _) in entries:
+        digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).rstrip(b"=")
+        record += f"{path},sha256={digest.decode()},{len(content)}\n"
+    path = f"{stem}.dist-info/RECORD"
+    wheel = zipped([*entries, (path, (f"{record}{path},,\n".encode(), False))])
+    if len(wheel) > WHEEL_BYTES_MAX:
+        sys.exit(f"hedgerow: the wheel {name} has {len(wheel):,} bytes, more than PyPI takes")
+    folder.mkdir(exist_ok=True)
+    (folder / f"{stem}-py3-none-{tag}.whl").write_bytes(wheel)
+
+
+def write_wheels(folder: Path, node: Files, runtime: Files) -> None:
+    if not (folder / f"hedgerow_client-{WHEEL_VERSION}-py3-none-any.whl").exists():
+        sys.exit(f"hedgerow: set the version in clients/python/pyproject.toml to {WHEEL_VERSION}")
+    tag, onnx_tag, _ = PLATFORMS[MACHINE]
+    onnx = {path: file for path, file in node.items() if ONNX.fullmatch(path)}
+    own = {
+        path: file
+        for path, file in node.items()
+        if re.match(r"bin/|lib/|examples/|LICENSE|NOTICE", path)
+        and not (path in onnx or EC2.fullmatch(path))
+    }
+    own["__init__.py"] = ((ROOT / "dist/src/hedgerow_node.py").read_bytes(), False)
+    metadata = [
+        "Summary: A graph database with branches: the node and the command",
+        "License-Expression: Apache-2.0",
+        f"Requires-Dist: hedgerow-client=={WHEEL_VERSION}",
+        f"Requires-Dist: hedgerow-runtime=={WHEEL_VERSION}",
+        "Provides-Extra: embeddings",
+        f'Requires-Dist: hedgerow-embeddings=={WHEEL_VERSION}; extra == "embeddings"',
+    ]
+    write_wheel(folder, "hedgerow", tag, own, metadata)
+    metadata = [
+        "Summary: The Java runtime of Hedgerow",
+        "License-Expression: GPL-2.0-only WITH Classpath-exception-2.0",
+    ]
+    write_wheel(folder, "hedgerow-runtime", tag, runtime, metadata)
+    metadata = [
+        "Summary: ONNX Runtime and tokenizers for the embedding models of Hedgerow",
+        "License-Expression: Apache-2.0 AND MIT",
+    ]
+    write_wheel(folder / "embeddings", "hedgerow-embeddings", onnx_tag, onnx, metadata)
+
+
+def write_sbom(file: Path, runtime: Files) -> None:
+    """Adds the runtime and the packages in the console to the jars that Maven has listed."""
+    sbom = json.loads((ROOT / "dist/target/bom.json").read_bytes())
+    java = re.findall(r'JAVA_VERSION="(.*)"', runtime["runtime/release"][0].decode())[0]
+    more = {("generic", "openjdk", java): "GPL-2.0-only WITH Classpath-exception-2.0"}
+    lock = json.loads((ROOT / "node/console/package-lock.json").read_bytes())
+    for path, package in lock["packages"].items():
+        if path and not package.get("dev"):
+            name = path.rpartition("node_modules/")[2]
+            more["npm", name, package["version"]] = package["license"]
+    for (kind, name, version), licence in sorted(more.items()):
+        sbom["components"].append(
+            {
+                "type": "library" if kind == "npm" else "platform",
+                "name": name,
+                "version": version,
+                "purl": f"pkg:{kind}/{name.replace('@', '%40')}@{version}",
+                "licenses": [{"expression": licence}],
+            }
+        )
+    file.write_text(json.dumps(sbom, indent=1) + "\n", "utf-8")
+
+
+def main(staging: Path, output: Path, is_slim: bool) -> None:
+    if MACHINE not in PLATFORMS:
+        sys.exit(f"hedgerow: the native libraries are for {', '.join(PLATFORMS)}, not {MACHINE}")
+    built = read(ROOT / "dist/target/hedgerow")
+    # these class archives belong to the JVM that wrote them
+    node = {path: file for path, file in built.items() if not path.endswith(".jsa")}
+    runtime = read(staging / "runtime", "runtime/")
+
+    write_wheels(staging / "wheels", node, runtime)
+    shutil.rmtree(output / "wheels", ignore_errors=True)
+    wheels = (staging / "wheels").rename(output / "wheels")
+    sbom = output / f"hedgerow-{VERSION}.cdx.json"
+    write_sbom(sbom, runtime)
+    if is_slim:
+        node = {path: f for path, f in node.items() if not (ONNX.match(path) or EC2.match(path))}
+    name = f"hedgerow-{VERSION}-{MACHINE}" + ("-slim" if is_slim else "")
+    archive = write_archive(output, name, node | runtime)
+
+    (output / "SHA256SUMS").write_text(
+        "".join(
+            f"{hashlib.sha256(file.read_bytes()).hexdigest()}  {file.relative_to(output)}\n"
+            for file in [archive, sbom, *sorted(wheels.rglob("*.whl"))]
+        )
+    )
+    print(f"hedgerow: the wheels are in {wheels}", file=sys.stderr)
+    print(archive)
+
+
+main(Path(sys.argv[1]), Path(sys.argv[2]), sys.argv[3:] == ["--slim"])
