@@ -562,8 +562,10 @@ export interface EdgeCell {
     from?: Json;
     to?: Json;
     properties: Record<string, Json>;
-    /** Only in an open graph: its element id */
+    /** In an open graph, and with typed values: its element id */
     id?: string;
+    /** In a typed graph with typed values: the types of its first and last node */
+    ends?: string[];
 }
 
 /** The edges of one type between two node types. A type with several ends is listed once for each pair of them. */

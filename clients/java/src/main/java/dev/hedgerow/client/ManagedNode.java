@@ -169,7 +169,9 @@ public final class ManagedNode implements AutoCloseable {
                 continue;
             }
             if (started != null && started.exitValue() != 0) {
-                boolean isInUse = started.exitValue() == Failure.LOCKED.kind().exitCode() && printed().contains("in use");
+                boolean isInUse =
+                        started.exitValue() == Failure.LOCKED.kind().exitCode()
+                                && printed().contains("in use");
                 if (!isInUse || Hold.isServer(directory) || locked.passed(environment.clock())) {
                     throw ended("did not start");
                 }

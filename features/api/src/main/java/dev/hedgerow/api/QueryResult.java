@@ -115,7 +115,7 @@ public record QueryResult(
             Optional<Object> to,
             Map<String, @Nullable Object> properties,
             Optional<String> id,
-Optional<List<String>> ends) {}
+            Optional<List<String>> ends) {}
 
     /** A path in a cell. */
     public record PathCell(List<@Nullable Object> nodes, List<@Nullable Object> edges) {}

@@ -1,7 +1,5 @@
 package dev.hedgerow.acceptance;
 
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
@@ -22,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The wheels and the archive of {@code ./hedgerow package}, on a machine without Java. */
 @SystemTier
@@ -34,42 +34,55 @@ final class ArchiveTest {
     @TempDir private Path directory;
 
     @Test
-void wheelsRunTheReadmeAndTheSbomHasEveryJar() throws IOException, InterruptedException {
-var _ = archive();
+    void wheelsRunTheReadmeAndTheSbomHasEveryJar() throws IOException, InterruptedException {
+        var _ = archive();
 
-String output = SystemCommand.run(Repository.file("dist/tools/smoke-test").toString(), directory.toString());
+        String output =
+                SystemCommand.run(
+                        Repository.file("dist/tools/smoke-test").toString(), directory.toString());
 
-assertThat(output).contains("all as expected");
-var listed = new ArrayList<String>();
-try (var sboms = Files.newDirectoryStream(directory, "*.cdx.json")) {
-for (JsonNode part : JsonMapper.shared().readTree(sboms.iterator().next()).path("components")) {
-String name = part.path("name").asString();
-listed.add(part.path("group").asString("").equals("dev.hedgerow") ? "hedgerow-%s.jar".formatted(name) : "%s-%s.jar".formatted(name, part.path("version").asString()));
-}
-}
-try (var jars = Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
-jars.forEach(jar -> assertThat(listed).contains(jar.getFileName().toString()));
-}
-}
+        assertThat(output).contains("all as expected");
+        var listed = new ArrayList<String>();
+        try (var sboms = Files.newDirectoryStream(directory, "*.cdx.json")) {
+            for (JsonNode part :
+                    JsonMapper.shared().readTree(sboms.iterator().next()).path("components")) {
+                String name = part.path("name").asString();
+                listed.add(
+                        part.path("group").asString("").equals("dev.hedgerow")
+                                ? "hedgerow-%s.jar".formatted(name)
+                                : "%s-%s.jar".formatted(name, part.path("version").asString()));
+            }
+        }
+        try (var jars =
+                Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
+            jars.forEach(jar -> assertThat(listed).contains(jar.getFileName().toString()));
+        }
+    }
 
-@Test
-@LongTier
-@Timeout(1800)
-void twoBuildsInOtherDirectoriesHaveTheSameChecksums() throws IOException {
-var sums = new ArrayList<String>();
-for (String name : List.of("one", "another")) {
-Path clone = directory.resolve(name);
-var _ = SystemCommand.run("git", "clone", "--quiet", Repository.file("").toString(), clone.toString());
-var _ = SystemCommand.run(clone.resolve("hedgerow").toString(), "package");
-sums.add(Files.readString(clone.resolve("dist/target/SHA256SUMS")));
-}
+    @Test
+    @LongTier
+    @Timeout(1800)
+    void twoBuildsInOtherDirectoriesHaveTheSameChecksums() throws IOException {
+        var sums = new ArrayList<String>();
+        for (String name : List.of("one", "another")) {
+            Path clone = directory.resolve(name);
+            var _ =
+                    SystemCommand.run(
+                            "git",
+                            "clone",
+                            "--quiet",
+                            Repository.file("").toString(),
+                            clone.toString());
+            var _ = SystemCommand.run(clone.resolve("hedgerow").toString(), "package");
+            sums.add(Files.readString(clone.resolve("dist/target/SHA256SUMS")));
+        }
 
-assertThat(sums.getFirst()).hasLineCount(6).isEqualTo(sums.getLast());
-}
+        assertThat(sums.getFirst()).hasLineCount(6).isEqualTo(sums.getLast());
+    }
 
-@Test
-@LongTier
-void archiveRunsOnItsOwnRuntime() throws IOException, InterruptedException {
+    @Test
+    @LongTier
+    void archiveRunsOnItsOwnRuntime() throws IOException, InterruptedException {
         Path home = Files.createDirectory(directory.resolve("with space"));
         var _ =
                 SystemCommand.run(

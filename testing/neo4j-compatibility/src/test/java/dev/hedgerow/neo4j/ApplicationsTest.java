@@ -1,7 +1,5 @@
 package dev.hedgerow.neo4j;
 
-import dev.hedgerow.packagednode.PackagedNode;
-import dev.hedgerow.harness.Repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,7 +8,9 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,21 +151,26 @@ final class ApplicationsTest {
     }
 
     @Test
-@LongTier
-void exampleGivesGraphitiABranchForEachAgent() throws IOException, InterruptedException {
-var builder = new ProcessBuilder("target/retrieval/bin/python", "-B", Repository.file("examples/graphiti/agents.py").toString()).redirectErrorStream(true);
-builder.environment().put("HEDGEROW_DISTRIBUTION", PackagedNode.distribution().toString());
-Process process = builder.start();
+    @LongTier
+    void exampleGivesGraphitiABranchForEachAgent() throws IOException, InterruptedException {
+        var builder =
+                new ProcessBuilder(
+                                "target/retrieval/bin/python",
+                                "-B",
+                                Repository.file("examples/graphiti/agents.py").toString())
+                        .redirectErrorStream(true);
+        builder.environment().put("HEDGEROW_DISTRIBUTION", PackagedNode.distribution().toString());
+        Process process = builder.start();
 
-String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-assertThat(process.waitFor()).as(output).isZero();
-assertThat(output).contains("wren proposes: insert", "main knows: ['Ada Lovelace']");
-}
+        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(output).contains("wren proposes: insert", "main knows: ['Ada Lovelace']");
+    }
 
-@Test
-@LongTier
-void lightRagKeepsItsGraph() throws IOException, InterruptedException {
+    @Test
+    @LongTier
+    void lightRagKeepsItsGraph() throws IOException, InterruptedException {
         python("retrieval", "with_lightrag.py", node.graph("rag"));
     }
 

@@ -1,28 +1,28 @@
 package dev.hedgerow.cli.agent;
 
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.Versions;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ArgGroup;
-import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.McpMessages;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,56 +56,93 @@ public final class McpCommand {
                 "Give each agent its own token, which writes only to its branches:",
                 "  hedgerow token create agent --right write --branches agent/",
                 "  HEDGEROW_TOKEN=hg_… hedgerow mcp",
-"",
-"Without a server, in a directory that several agents can share:",
-"  hedgerow mcp --open ~/memory --as robin --branches agent/",
-})
-int serve(@ArgGroup(exclusive = false) @Nullable Directory directory) throws IOException {
-if (directory == null) {
-return relay(session.node().mcp());
-}
-session.requireNoAddress("--open");
-try (var node = new ManagedNode(Versions.home().resolve("bin/hedgerow"), Versions.own(), directory.path(session), directory.settings, session.environment())) {
-HedgerowClient administrator = node.client(Optional.empty());
-if (directory.agent == null) {
-return relay(administrator.mcp());
-}
-Token token = administrator.call(AccessEndpoints.CREATE_TOKEN, new Token.CreateToken(directory.agent.name, Optional.of("write"), Optional.empty(), directory.agent.branches, Optional.empty(), Optional.empty()));
-try {
-return relay(node.client(token.token()).mcp());
-} finally {
-if (node.isRunning()) {
-var _ = administrator.call(AccessEndpoints.REVOKE_TOKEN, new AccessEndpoints.OfToken(token.id()));
-}
-}
-}
-}
+                "",
+                "Without a server, in a directory that several agents can share:",
+                "  hedgerow mcp --open ~/memory --as robin --branches agent/",
+            })
+    int serve(@ArgGroup(exclusive = false) @Nullable Directory directory) throws IOException {
+        if (directory == null) {
+            return relay(session.node().mcp());
+        }
+        session.requireNoAddress("--open");
+        try (var node =
+                new ManagedNode(
+                        Versions.home().resolve("bin/hedgerow"),
+                        Versions.own(),
+                        directory.path(session),
+                        directory.settings,
+                        session.environment())) {
+            HedgerowClient administrator = node.client(Optional.empty());
+            if (directory.agent == null) {
+                return relay(administrator.mcp());
+            }
+            Token token =
+                    administrator.call(
+                            AccessEndpoints.CREATE_TOKEN,
+                            new Token.CreateToken(
+                                    directory.agent.name,
+                                    Optional.of("write"),
+                                    Optional.empty(),
+                                    directory.agent.branches,
+                                    Optional.empty(),
+                                    Optional.empty()));
+            try {
+                return relay(node.client(token.token()).mcp());
+            } finally {
+                if (node.isRunning()) {
+                    var _ =
+                            administrator.call(
+                                    AccessEndpoints.REVOKE_TOKEN,
+                                    new AccessEndpoints.OfToken(token.id()));
+                }
+            }
+        }
+    }
 
-static final class Directory {
-@Option(names = "--open", paramLabel = "DIR", required = true, description = "Start or join the node of this directory; it ends with its last user")
-String path = "";
+    static final class Directory {
+        @Option(
+                names = "--open",
+                paramLabel = "DIR",
+                required = true,
+                description =
+                        "Start or join the node of this directory; it ends with its last user")
+        String path = "";
 
-@Option(names = "--set", paramLabel = "SETTING=VALUE", description = "A setting of that node, or heap; can be repeated")
-Map<String, String> settings = new LinkedHashMap<>();
+        @Option(
+                names = "--set",
+                paramLabel = "SETTING=VALUE",
+                description = "A setting of that node, or heap; can be repeated")
+        Map<String, String> settings = new LinkedHashMap<>();
 
-@ArgGroup(exclusive = false)
-@Nullable Agent agent;
+        @ArgGroup(exclusive = false)
+        @Nullable Agent agent;
 
-/** The configuration of an agent passes through no shell. */
-Path path(Session session) {
-return path.startsWith("~/") ? Path.of(session.variable("HOME").orElse(System.getProperty("user.home")), path.substring(2)) : Path.of(path);
-}
-}
+        /** The configuration of an agent passes through no shell. */
+        Path path(Session session) {
+            return path.startsWith("~/")
+                    ? Path.of(
+                            session.variable("HOME").orElse(System.getProperty("user.home")),
+                            path.substring(2))
+                    : Path.of(path);
+        }
+    }
 
-static final class Agent {
-@Option(names = "--as", paramLabel = "NAME", required = true, description = "Write under this name, without the right to administer")
-String name = "";
+    static final class Agent {
+        @Option(
+                names = "--as",
+                paramLabel = "NAME",
+                required = true,
+                description = "Write under this name, without the right to administer")
+        String name = "";
 
-@Option(names = "--branches", paramLabel = "PREFIX", description = "Write only to these branches, so that a merge becomes a review")
-Optional<String> branches = Optional.empty();
-}
+        @Option(
+                names = "--branches",
+                paramLabel = "PREFIX",
+                description = "Write only to these branches, so that a merge becomes a review")
+        Optional<String> branches = Optional.empty();
+    }
 
-private int relay(McpMessages node) throws IOException {
+    private int relay(McpMessages node) throws IOException {
         var running = new Semaphore(RUNNING_MAX);
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {

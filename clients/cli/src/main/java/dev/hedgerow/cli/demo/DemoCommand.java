@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.demo;
 
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.session.Options;
+import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
@@ -120,7 +120,6 @@ public final class DemoCommand {
         demoOutput.line(
                 "The server was stopped. In a terminal, 'hedgerow demo' ends at its console.");
     }
-
 
     private Path folder() throws IOException {
         Optional<Path> named = options.data;

@@ -1,12 +1,12 @@
 package dev.hedgerow.cli.session;
 
-import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,10 +110,12 @@ public final class Session {
                                         + String.join(", ", names)));
     }
 
-/** Refuses the options that name a server, beside one that makes them meaningless. */
-public void requireNoAddress(String option) {
-if (!options.wish().equals(Address.AddressOptions.NONE)) {
-throw HedgerowException.of(Failure.INVALID_REQUEST, option + " cannot be combined with --url, --token or --data");
-}
-}
+    /** Refuses the options that name a server, beside one that makes them meaningless. */
+    public void requireNoAddress(String option) {
+        if (!options.wish().equals(Address.AddressOptions.NONE)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    option + " cannot be combined with --url, --token or --data");
+        }
+    }
 }

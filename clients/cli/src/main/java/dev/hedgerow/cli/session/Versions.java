@@ -1,7 +1,7 @@
 package dev.hedgerow.cli.session;
 
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
@@ -18,12 +18,14 @@ public final class Versions implements IVersionProvider {
         return new String[] {"hedgerow " + own()};
     }
 
-/** The directory of the distribution that runs this command. */
-public static Path home() {
-String home = System.getProperty("hedgerow.home", "");
-if (home.isEmpty()) {
-throw HedgerowException.of(Failure.INVALID_REQUEST, "This command starts a node and must be run by bin/hedgerow");
-}
-return Path.of(home);
-}
+    /** The directory of the distribution that runs this command. */
+    public static Path home() {
+        String home = System.getProperty("hedgerow.home", "");
+        if (home.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "This command starts a node and must be run by bin/hedgerow");
+        }
+        return Path.of(home);
+    }
 }

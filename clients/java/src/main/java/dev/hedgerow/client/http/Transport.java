@@ -1,6 +1,5 @@
 package dev.hedgerow.client.http;
 
-import java.util.function.IntFunction;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Paged;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +60,7 @@ public final class Transport {
     private static final long LONGEST_PROBLEM = 1 << 20;
 
     private final Address address;
-private final IntFunction<URI> nodes;
+    private final IntFunction<URI> nodes;
     private final Environment environment;
     private final Duration patience;
     private final HttpClient http;
@@ -76,13 +76,16 @@ private final IntFunction<URI> nodes;
     }
 
     public Transport(Address address, Environment environment, Duration patience) {
-this(address, address.urls()::get, environment, patience);
-}
+        this(address, address.urls()::get, environment, patience);
+    }
 
-/** @param nodes where a node of the address is now; it is asked before each attempt */
-public Transport(Address address, IntFunction<URI> nodes, Environment environment, Duration patience) {
-this.address = address;
-this.nodes = nodes;
+    /**
+     * @param nodes where a node of the address is now; it is asked before each attempt
+     */
+    public Transport(
+            Address address, IntFunction<URI> nodes, Environment environment, Duration patience) {
+        this.address = address;
+        this.nodes = nodes;
         this.environment = environment;
         this.patience = patience;
         HttpClient.Builder client =

@@ -138,7 +138,8 @@ public final class CellViews {
                 key.size() == 1 ? plain(key.getFirst()) : key.stream().map(this::plain).toList();
         if (!version.schema().isOpen() || node.isVirtual()) {
             return new QueryResult.NodeCell(
-                    type(node), key(node),
+                    type(node),
+                    key(node),
                     String.valueOf(id),
                     properties(node.properties()),
                     Optional.empty(),
@@ -166,11 +167,13 @@ public final class CellViews {
                 Optional.ofNullable(key(edge.target())),
                 properties(edge.properties()),
                 isOpen || form.typed() ? Optional.of(edge.id()) : Optional.empty(),
-(isOpen && !edge.isVirtual()) || !form.typed() ? Optional.empty() : Optional.of(List.of(type(edge.source()), type(edge.target()))));
-}
+                (isOpen && !edge.isVirtual()) || !form.typed()
+                        ? Optional.empty()
+                        : Optional.of(List.of(type(edge.source()), type(edge.target()))));
+    }
 
-private static String type(NodeValue node) {
-return node.labels().stream().findFirst().orElse(OpenRow.NODE);
+    private static String type(NodeValue node) {
+        return node.labels().stream().findFirst().orElse(OpenRow.NODE);
     }
 
     /** A single value as itself, a composite key as a list, a generated id as text. */

@@ -2413,7 +2413,8 @@ components:
         from: {}
         to: {}
         properties: {type: object}
-        id: {type: string, description: "Only in an open graph: its element id"}
+        id: {type: string, description: "In an open graph, and with typed values: its element id"}
+        ends: {type: array, items: {type: string}, description: "In a typed graph with typed values: the types of its first and last node"}
     EdgeType:
       description: "The edges of one type between two node types. A type with several ends is listed once for each pair of them."
       type: object
