@@ -6,7 +6,7 @@ From the root of a clone:
     pip install dist/target/wheels/*.whl graphiti-core
     python examples/graphiti/agents.py
 
-The agents store entities directly, so that this runs without the key of a language model.
+The agents store entities and their vectors directly, so that this runs without the key of a model.
 With one, `Graphiti(graph_driver=driver).add_episode(…)` writes to the same branch.
 """
 
@@ -21,14 +21,14 @@ import hedgerow
 logging.getLogger("neo4j.notifications").disabled = True
 
 LEARNED = {
-    "robin": ("Ada Lovelace", "Wrote the first program"),
-    "wren": ("Charles Babbage", "Finished the Analytical Engine"),
+    "robin": ("Ada Lovelace", "Wrote the first program", [0.9, 0.1]),
+    "wren": ("Charles Babbage", "Finished the Analytical Engine", [0.2, 0.8]),
 }
 
 
-async def remember(db: hedgerow.LocalClient, branch: str, name: str, summary: str) -> None:
+async def remember(db: hedgerow.LocalClient, branch: str, entity: EntityNode) -> None:
     driver = Neo4jDriver(*db.bolt(f"memory@{branch}"))  # its password reaches only this branch
-    await EntityNode(name=name, summary=summary, group_id="team").save(driver)
+    await entity.save(driver)
     await driver.close()
 
 
@@ -39,9 +39,10 @@ async def main() -> None:
         await driver.build_indices_and_constraints()  # on main, so that every branch has them
         await driver.close()
 
-        for agent, (name, summary) in LEARNED.items():
+        for agent, (name, summary, vector) in LEARNED.items():
+            entity = EntityNode(name=name, summary=summary, name_embedding=vector, group_id="team")
             with memory.branch(f"agent/{agent}", then="review") as draft:
-                await remember(db, draft.name, name, summary)
+                await remember(db, draft.name, entity)
                 print(f"{agent} proposes:", *draft.diff().changes)
 
         # db.console() shows the reviews. Wren is wrong, so only the other one is merged.

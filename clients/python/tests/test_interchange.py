@@ -44,13 +44,16 @@ def test_branch_is_merged_at_the_end_and_discarded_by_an_exception(shop: hedgero
         shop.query("CREATE (:Customer {id_: 'bob'})")
         assert [str(each) for each in draft.diff().changes] == ["insert Customer ada"]
         assert shop.query(NAMES).column("id") == ["bob"]
-    with pytest.raises(hedgerow.QueryError), shop.branch() as failed:
-        failed.query(f"{failed.query('CREATE (:Customer {id_: $id})', {'id': 'cy'})}")
+    with pytest.raises(hedgerow.QueryError), shop.branch() as failed:  # noqa: PT012
+        failed.query("CREATE (:Customer {id_: 'cy'})")
+        failed.query("no Cypher")
     with shop.branch():
         pass
 
     assert draft.merged
-    assert draft.merged.message == "Ada"
+    assert [(each.commit, each.message) for each in shop.commits(limit=1)] == [
+        (draft.merged.commit, "Ada")
+    ]
     assert shop.query(NAMES).column("id") == ["ada", "bob"]
     assert [each.name for each in shop.branches()] == ["main"]
 

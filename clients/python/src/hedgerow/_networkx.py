@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import uuid
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping
 from typing import TYPE_CHECKING, Any
@@ -23,7 +24,8 @@ def entities(values: Iterable[Any]) -> Iterator[Node | Edge]:
         if isinstance(value, (Node, Edge)):
             yield value
         elif isinstance(value, Path):
-            yield from (*value.nodes, *value.edges)
+            yield from value.nodes
+            yield from value.edges
         elif isinstance(value, (list, tuple, dict)):
             yield from entities(value.values() if isinstance(value, dict) else value)
 
@@ -134,4 +136,5 @@ def _stored(properties: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _id(*parts: Any) -> str:
-    return hashlib.sha256(repr(parts).encode()).hexdigest()[:32]
+    text = repr(_stored({"name": parts}))  # equal for the numbers of Python and NumPy
+    return str(uuid.UUID(bytes=hashlib.sha256(text.encode()).digest()[:16]))

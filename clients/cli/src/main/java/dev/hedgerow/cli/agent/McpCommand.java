@@ -8,6 +8,8 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.client.McpMessages;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +22,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.core.JacksonException;
@@ -60,8 +61,39 @@ public final class McpCommand {
                 "Without a server, in a directory that several agents can share:",
                 "  hedgerow mcp --open ~/memory --as robin --branches agent/",
             })
-    int serve(@ArgGroup(exclusive = false) @Nullable Directory directory) throws IOException {
-        if (directory == null) {
+    int serve(
+            @Option(
+                            names = "--open",
+                            paramLabel = "DIR",
+                            description =
+                                    "Start or join the node of this directory; it ends with its last user")
+                    Optional<String> directory,
+            @Option(
+                            names = "--as",
+                            paramLabel = "NAME",
+                            description =
+                                    "With --open: write under this name, without the right to administer")
+                    Optional<String> name,
+            @Option(
+                            names = "--branches",
+                            paramLabel = "PREFIX",
+                            description =
+                                    "With --as: write only to these branches, so that a merge becomes a review")
+                    Optional<String> branches,
+            @Option(
+                            names = "--set",
+                            paramLabel = "SETTING=VALUE",
+                            description =
+                                    "With --open: a setting of the node, or heap; can be repeated")
+                    @Nullable Map<String, String> settings)
+            throws IOException {
+        if ((directory.isEmpty() && (name.isPresent() || settings != null))
+                || (name.isEmpty() && branches.isPresent())) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "--as and --set need --open, and --branches needs --as. For a server, make a token with 'hedgerow token create'");
+        }
+        if (directory.isEmpty()) {
             return relay(session.node().mcp());
         }
         session.requireNoAddress("--open");
@@ -69,77 +101,47 @@ public final class McpCommand {
                 new ManagedNode(
                         Versions.home().resolve("bin/hedgerow"),
                         Versions.own(),
-                        directory.path(session),
-                        directory.settings,
+                        path(directory.get()),
+                        settings == null ? Map.of() : settings,
                         session.environment())) {
-            HedgerowClient administrator = node.client(Optional.empty());
-            if (directory.agent == null) {
-                return relay(administrator.mcp());
-            }
-            Token token =
-                    administrator.call(
-                            AccessEndpoints.CREATE_TOKEN,
-                            new Token.CreateToken(
-                                    directory.agent.name,
-                                    Optional.of("write"),
-                                    Optional.empty(),
-                                    directory.agent.branches,
-                                    Optional.empty(),
-                                    Optional.empty()));
-            try {
-                return relay(node.client(token.token()).mcp());
-            } finally {
-                if (node.isRunning()) {
-                    var _ =
-                            administrator.call(
-                                    AccessEndpoints.REVOKE_TOKEN,
-                                    new AccessEndpoints.OfToken(token.id()));
-                }
-            }
+            return name.isEmpty()
+                    ? relay(node.client(Optional.empty()).mcp())
+                    : relayAs(node, name.get(), branches);
         }
     }
 
-    static final class Directory {
-        @Option(
-                names = "--open",
-                paramLabel = "DIR",
-                required = true,
-                description =
-                        "Start or join the node of this directory; it ends with its last user")
-        String path = "";
-
-        @Option(
-                names = "--set",
-                paramLabel = "SETTING=VALUE",
-                description = "A setting of that node, or heap; can be repeated")
-        Map<String, String> settings = new LinkedHashMap<>();
-
-        @ArgGroup(exclusive = false)
-        @Nullable Agent agent;
-
-        /** The configuration of an agent passes through no shell. */
-        Path path(Session session) {
-            return path.startsWith("~/")
-                    ? Path.of(
-                            session.variable("HOME").orElse(System.getProperty("user.home")),
-                            path.substring(2))
-                    : Path.of(path);
-        }
+    /** The configuration of an agent passes through no shell, which would expand the tilde. */
+    private Path path(String text) {
+        return text.startsWith("~/")
+                ? Path.of(
+                        session.variable("HOME").orElse(System.getProperty("user.home")),
+                        text.substring(2))
+                : Path.of(text);
     }
 
-    static final class Agent {
-        @Option(
-                names = "--as",
-                paramLabel = "NAME",
-                required = true,
-                description = "Write under this name, without the right to administer")
-        String name = "";
-
-        @Option(
-                names = "--branches",
-                paramLabel = "PREFIX",
-                description = "Write only to these branches, so that a merge becomes a review")
-        Optional<String> branches = Optional.empty();
+    private int relayAs(ManagedNode node, String name, Optional<String> branches)
+            throws IOException {
+        HedgerowClient administrator = node.client(Optional.empty());
+        Token token =
+                administrator.call(
+                        AccessEndpoints.CREATE_TOKEN,
+                        new Token.CreateToken(
+                                name,
+                                Optional.of("write"),
+                                Optional.empty(),
+                                branches,
+                                Optional.empty(),
+                                Optional.empty()));
+        try {
+            return relay(node.client(token.token()).mcp());
+        } finally {
+            if (node.isRunning()) {
+                var _ =
+                        administrator.call(
+                                AccessEndpoints.REVOKE_TOKEN,
+                                new AccessEndpoints.OfToken(token.id()));
+            }
+        }
     }
 
     private int relay(McpMessages node) throws IOException {
