@@ -277,11 +277,11 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
             answer = json.loads(line(agent))
             assert not answer.get("result", {"isError": True}).get("isError"), answer
 
-        call("create_graph", graph="memory")
+        call("list_graphs")
         os.kill(pid(tmp_path), signal.SIGKILL)
-        call("start_branch", graph="memory", branch="agent/1")
+        call("start_branch", graph="memory", name="agent/1")
         call("write", graph="memory", branch="agent/1", cypher="CREATE ()")
-        call("merge", graph="memory", branch="agent/1")
+        call("merge", graph="memory", **{"from": "agent/1"})
         with hedgerow.open(tmp_path, heap="256m") as db:
             node = pid(tmp_path)
             os.killpg(agent.pid, signal.SIGKILL)

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Token;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.client.Graphs;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.client.McpMessages;
@@ -122,6 +123,9 @@ public final class McpCommand {
     private int relayAs(ManagedNode node, String name, Optional<String> branches)
             throws IOException {
         HedgerowClient administrator = node.client(Optional.empty());
+        if (branches.isPresent()) {
+            createFirstGraph(administrator.graphs());
+        }
         Token token =
                 administrator.call(
                         AccessEndpoints.CREATE_TOKEN,
@@ -140,6 +144,19 @@ public final class McpCommand {
                         administrator.call(
                                 AccessEndpoints.REVOKE_TOKEN,
                                 new AccessEndpoints.OfToken(token.id()));
+            }
+        }
+    }
+
+    /** An agent that is restricted to branches cannot create one. */
+    private static void createFirstGraph(Graphs graphs) {
+        try {
+            if (graphs.list(Optional.of(1), Optional.empty()).graphs().isEmpty()) {
+                var _ = graphs.create("memory");
+            }
+        } catch (ClientException e) {
+            if (!e.code().equals(Failure.ALREADY_EXISTS.code())) {
+                throw e;
             }
         }
     }
