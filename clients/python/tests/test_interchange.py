@@ -6,7 +6,7 @@ import os
 import subprocess
 import sys
 import uuid
-from datetime import date
+from datetime import date, datetime, timedelta
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -96,7 +96,8 @@ def test_graph_survives_a_trip_through_networkx(db: hedgerow.Client, schema: str
 
     assert (len(graph), graph.size(), networkx.number_of_selfloops(graph)) == (3, 3, 1)
     assert second.query(CONTENT).rows == first.query(CONTENT).rows
-    assert not first.load_networkx(graph).counts
+    with pytest.raises(hedgerow.HedgerowError, match="exist"):
+        first.load_networkx(graph)
     twice = first.query("MATCH p = ()-[r]->() RETURN p, [r], {r: r}").to_networkx()
     assert (len(twice), twice.size()) == (2, 3)
     with pytest.raises(hedgerow.InvalidRequestError, match="does not identify"):
@@ -105,7 +106,7 @@ def test_graph_survives_a_trip_through_networkx(db: hedgerow.Client, schema: str
 
 def test_distances_equal_those_of_networkx(db: hedgerow.Client) -> None:
     original = networkx.MultiGraph(networkx.les_miserables_graph())
-    original.add_edge("Myriel", "Napoleon", since=date(1804, 12, 2))
+    original.add_edge("Myriel", "Napoleon", since=date(1804, 12, 2), b=b"\0", d=timedelta(1))
     graph = new(db)
 
     graph.load_networkx(original, label="Character", key="name")
@@ -115,7 +116,8 @@ def test_distances_equal_those_of_networkx(db: hedgerow.Client) -> None:
     )
     assert dict(list(found)) == networkx.shortest_path_length(original, "Myriel")
     assert graph.to_networkx("name").size() == original.size()
-    assert not graph.load_networkx(original, label="Character", key="name").counts
+    [values] = graph.query("MATCH ()-[r]->() WHERE r.since IS NOT NULL RETURN r.b, r.d")
+    assert values == (b"\0", hedgerow.Duration(days=1))
 
 
 def test_frame_is_a_parameter(db: hedgerow.Client) -> None:
@@ -125,6 +127,9 @@ def test_frame_is_a_parameter(db: hedgerow.Client) -> None:
     for frame in (pandas.DataFrame(columns), polars.DataFrame(columns)):
         rows = graph.query("UNWIND $rows AS r RETURN r.a, r.b", {"rows": frame})
         assert rows.rows == [(1, "x"), (2, None)]
+    midnight = pandas.DataFrame({"at": [datetime(2020, 1, 1)]})
+    for value in (midnight, [{"at": midnight["at"].to_numpy()[0]}]):
+        assert graph.query("RETURN $v[0].at", {"v": value}).scalar() == datetime(2020, 1, 1)
 
 
 def test_arrow_goes_in_and_out(shop: hedgerow.Graph, node: Node) -> None:
@@ -147,6 +152,8 @@ assert result.to_arrow().equals(table), result.to_arrow()
 assert duckdb.sql("SELECT max(visits) FROM result").fetchall() == [(2**62,)]
 mixed = shop.query("UNWIND [date('2020-01-01'), 1] AS x RETURN x").to_arrow()
 assert mixed["x"].to_pylist() == ["2020-01-01", "1"]
+inner = shop.query("UNWIND [1.5, true] AS x RETURN {{a: x}} AS m").to_arrow()
+assert inner.schema.types == [pa.string()]
 """
     subprocess.run(
         [sys.executable, "-c", code], env=os.environ | {"PYTHONPATH": str(readers)}, check=True

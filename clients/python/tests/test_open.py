@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import signal
 import socket
 import subprocess
@@ -191,6 +192,18 @@ def test_killed_node_comes_back_and_each_write_counts_once(tmp_path: Path) -> No
             assert driver.execute_query("MATCH (c) RETURN c.n").records[0][0] == writes
 
 
+def test_node_of_a_deleted_directory_leaves_its_successor_alone(tmp_path: Path) -> None:
+    with hedgerow.open(tmp_path / "d") as old:
+        node = pid(old.directory)
+        shutil.rmtree(old.directory)
+        with hedgerow.open(old.directory) as new:
+            eventually(lambda: not is_running(node))
+            with pytest.raises(hedgerow.ConflictError, match="was deleted"):
+                old.graphs()
+            old.close()
+            assert pid(new.directory) != node
+
+
 def test_forked_children_have_their_own_connections_and_holds(shared: hedgerow.LocalClient) -> None:
     shared.create_graph("forks")
     code = """
@@ -207,16 +220,19 @@ else:
 right = all(graph.query("RETURN $n", {"n": number}).scalar() == number for _ in range(50))
 if number:
     sys.exit(0 if right else 1)
+db.bolt("forks")
 codes = [os.waitpid(each, 0)[1] for each in children]
 print(right, codes, db._node._hold.is_alive())
 """
     assert program(code, shared.directory).communicate()[0] == "True [0, 0, 0, 0] True\n"
+    assert "bolt" not in [each.name for each in shared.tokens()]
 
 
 def test_password_for_bolt_reaches_only_its_branch(shared: hedgerow.LocalClient) -> None:
     shop = shared.create_graph("shop")
     shared.create_graph("other")
     shop.create_branch("agent/7")
+    shop.create_branch("agent/70")
     with hedgerow.open(shared.directory) as db:
         uri, user, password = db.bolt("shop@agent/7")
         with neo4j.GraphDatabase.driver(uri, auth=(user, password)) as driver:
@@ -224,6 +240,11 @@ def test_password_for_bolt_reaches_only_its_branch(shared: hedgerow.LocalClient)
             for database in ("shop", "other"):
                 with pytest.raises(neo4j.exceptions.ClientError):
                     driver.execute_query("CREATE ()", database_=database)
+        with (
+            neo4j.GraphDatabase.driver(uri, auth=("shop@agent/70", password)) as driver,
+            pytest.raises(neo4j.exceptions.ClientError),
+        ):
+            driver.execute_query("CREATE ()")
         with pytest.raises(hedgerow.NotFoundError):
             db.bolt("shop@missing")
 
@@ -248,12 +269,17 @@ def test_bad_input_is_refused_and_nothing_is_lost(
     tmp_path: Path, shared: hedgerow.LocalClient, node: Node
 ) -> None:
     (tmp_path / "notes.txt").write_text("mine")
+    for name in ("store", "uploads"):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "mine").touch()
+    up = [DISTRIBUTION / "bin/hedgerow", "up", "--data", tmp_path, "--port", "0"]
 
     with pytest.raises(hedgerow.InvalidRequestError, match="is a file"):
         hedgerow.open(tmp_path / "notes.txt")
     with pytest.raises(hedgerow.InvalidRequestError, match="other files"):
         hedgerow.open(tmp_path)
-    assert [each.name for each in tmp_path.iterdir()] == ["notes.txt"]
+    assert b"no database" in subprocess.run(up, capture_output=True, timeout=60).stderr
+    assert len(list(tmp_path.rglob("*"))) == 5
     with pytest.raises(hedgerow.ConflictError, match="heap '256m', not '2g'"):
         hedgerow.open(shared.directory, heap="2g")
     with pytest.raises(hedgerow.ConflictError, match="hedgerow up"):

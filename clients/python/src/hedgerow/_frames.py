@@ -133,14 +133,27 @@ def _arrow(pa: Any, values: list[Any]) -> Any:
     kinds = _kinds(values)
     if kinds == {Duration} and not any(value and value.months for value in values):
         return pa.array([value and value.timedelta() for value in values], pa.duration("us"))
-    # Arrow would drop the zones of times, and take 1 for 1.0 but also for a date
-    has_zones = _have_zone(values) if kinds in ({datetime}, {time}) else set()
-    is_uniform = len(kinds) < 2 or kinds in ({int, float}, {int, Decimal})
-    if is_uniform and len(has_zones) < 2 and (kinds, has_zones) != ({time}, {True}):
+    nested = values if kinds <= {bool, int, float, str} else [_nested(value) for value in values]
+    if _is_uniform(nested):
         with suppress(pa.ArrowException, OverflowError):
-            plain_kinds = kinds <= {bool, int, float, str}
-            return pa.array(values if plain_kinds else [_nested(value) for value in values])
+            return pa.array(nested)
     return pa.array([None if value is None else str(value) for value in values], pa.string())
+
+
+def _is_uniform(values: list[Any]) -> bool:
+    """Whether one type holds them. Arrow would drop times and zones, and take true for 1."""
+    kinds = _kinds(values)
+    if kinds == {list}:
+        return _is_uniform([each for value in values for each in value or ()])
+    if kinds == {dict}:
+        maps = [value for value in values if value]
+        names = {name for each in maps for name in each}
+        return all(_is_uniform([each.get(name) for each in maps]) for name in names)
+    if kinds == {datetime}:
+        return len(_have_zone(values)) == 1
+    if kinds == {time}:
+        return _have_zone(values) == {False}
+    return len(kinds) < 2 or kinds in ({int, float}, {int, Decimal})
 
 
 def _nested(value: Any) -> Any:
@@ -211,14 +224,14 @@ def _row(kind: str, name: str, values: dict[str, Any]) -> str:
 
 def parameter(value: Any) -> Any:
     """The value of a parameter, in which a frame is a list of maps."""
-    return list(_records(value)) if hasattr(value, "columns") else value
+    return list(_records(value, finds_dates=False)) if hasattr(value, "columns") else value
 
 
-def _records(data: Any) -> Iterator[dict[str, Any]]:
+def _records(data: Any, finds_dates: bool = True) -> Iterator[dict[str, Any]]:
     """The rows as new dictionaries."""
     module = type(data).__module__.partition(".")[0]
     if module == "pandas" and hasattr(data, "itertuples"):
-        yield from _pandas_records(data)
+        yield from _pandas_records(data, finds_dates)
     elif module == "polars" and hasattr(data, "collect"):
         yield from data.collect().iter_rows(named=True)
     elif module == "polars" and hasattr(data, "iter_rows"):
@@ -238,17 +251,24 @@ def _records(data: Any) -> Iterator[dict[str, Any]]:
         yield from (dict(row) for row in data)
 
 
-def _pandas_records(frame: Any) -> Iterator[dict[str, Any]]:
+def _pandas_records(frame: Any, finds_dates: bool) -> Iterator[dict[str, Any]]:
     """The rows of a pandas frame. A named index is a column, and missing values are null."""
-    if any(name is not None for name in frame.index.names):
-        frame = frame.reset_index()
+    if levels := [n for n in frame.index.names if n is not None and n not in frame.columns]:
+        frame = frame.reset_index(levels)
     names = list(map(str, frame.columns))
+    if len(set(names)) < len(names):
+        raise InvalidRequestError(
+            f"Columns have the same name: {', '.join(names)}",
+            code="invalid_request",
+            fix="rename them",
+        )
     columns = []
     for position in range(len(names)):
         column = frame.iloc[:, position]
         values = column.astype(object).where(column.notna(), None).tolist()
         if (
-            column.dtype.kind == "M"
+            finds_dates
+            and column.dtype.kind == "M"
             and column.dt.tz is None
             and (column.dropna().dt.normalize() == column.dropna()).all()
         ):

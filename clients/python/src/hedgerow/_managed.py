@@ -29,7 +29,11 @@ _START_MAX = 600.0
 _LOCKED_MAX = 60.0
 _ANSWER_MAX = 10.0
 _RESTARTS_A_MINUTE = 3
+#: Of a database, and of one whose first start has not got that far.
+_MARKS = ("store/FORMAT", "logs/node.out")
 _OUTPUT_MAX = 1 << 20
+#: A start unpacks the library of the store.
+_FREE_MIN = 32 << 20
 
 
 class _Hold:
@@ -97,9 +101,21 @@ class ManagedNode:
         self._read_from = 0
         self._restarts: list[float] = []
         self._is_closed = False
+        self._token = ""
+        self._take()
+
+    def _take(self) -> _Hold:
+        directory = self.directory
         try:
-            _prepare(directory)
-            self._take()
+            if not self._token:
+                _prepare(directory)
+            elif _token(directory) != self._token:
+                raise ConflictError(
+                    f"{directory} was deleted or moved while it was open",
+                    code="wrong_state",
+                    fix="open it again",
+                )
+            return self._adopt(self._join_or_start())
         except PermissionError as error:
             raise AccessError(
                 f"You may not use {error.filename}",
@@ -173,8 +189,7 @@ class ManagedNode:
             raise self._ended(f"has ended {len(self._restarts)} times within a minute")
         return self._take()
 
-    def _take(self) -> _Hold:
-        hold = self._join_or_start()
+    def _adopt(self, hold: _Hold) -> _Hold:
         running = hold.welcome["settings"]
         own = {**self._settings, "version": version("hedgerow-client")}
         theirs = {**running, "version": hold.welcome["version"].replace("-SNAPSHOT", "+snapshot")}
@@ -196,7 +211,7 @@ class ManagedNode:
             "bolt-port": hold.welcome["boltPort"],
         }
         self._read_from = self._output.stat().st_size
-        self._hold = hold
+        self._hold, self._token = hold, hold.token
         return hold
 
     def _join_or_start(self) -> _Hold:
@@ -282,6 +297,13 @@ class ManagedNode:
         return ""
 
     def _ended(self, how: str) -> NodeError:
+        with suppress(OSError):
+            if shutil.disk_usage(self.directory).free < _FREE_MIN:
+                return NodeError(
+                    f"The node of {self.directory} {how}, and its disk is full",
+                    code="disk_full",
+                    fix="free some space, and try again; nothing is lost",
+                )
         return NodeError(
             f"The node of {self.directory} {how}. {self._printed()[-2000:]}".strip(),
             code="unavailable",
@@ -296,13 +318,19 @@ def _prepare(directory: Path) -> None:
             f"{directory} is a file", code="invalid_request", fix="name a directory"
         )
     directory.mkdir(mode=0o700, parents=True, exist_ok=True)
-    names = {each.name for each in directory.iterdir()}
-    if names - {"logs", "lock", "lost+found"} and not {"lock", "store"} & names:
+    others = {each.name for each in directory.iterdir()} - {"logs", "lost+found"}
+    if others and not any((directory / mark).is_file() for mark in _MARKS):
         raise InvalidRequestError(
             f"{directory} has other files, and no database",
             code="invalid_request",
             fix="name a new or empty directory",
         )
+
+
+def _token(directory: Path) -> str:
+    with suppress(FileNotFoundError):
+        return (directory / "token").read_text("utf-8").strip()
+    return ""
 
 
 def _launcher() -> str:

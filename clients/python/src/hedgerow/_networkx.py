@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import base64
 import hashlib
 import uuid
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Mapping
+from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
 from ._frames import library
 from .errors import InvalidRequestError
-from .values import Edge, Node, Path, encode
+from .values import Duration, Edge, Node, Path, encode
 
 if TYPE_CHECKING:
     import networkx
@@ -49,6 +51,7 @@ def to_networkx(rows: Iterable[Any], key: str | None) -> networkx.MultiDiGraph:
     for node in found:
         if isinstance(node, Node) and identity(node) not in names:
             name = identity(node) if key is None else node.get(key)
+            name = tuple(name) if isinstance(name, list) else name
             if name is None or not isinstance(name, Hashable) or name in graph:
                 raise InvalidRequestError(
                     f"The property {key!r} does not identify the node {node}",
@@ -57,14 +60,14 @@ def to_networkx(rows: Iterable[Any], key: str | None) -> networkx.MultiDiGraph:
                 )
             names[identity(node)] = name
             if node.caption is None:
-                own = {"_labels": [node.type], "_key": node.key}
+                own = {":labels": [node.type], ":key": node.key}
             else:
-                own = {"_labels": list(node.labels), "_id": node.key}
+                own = {":labels": list(node.labels), ":id": node.key}
             graph.add_nodes_from([(name, node.properties | own)])
     for edge in found:
         if isinstance(edge, Edge):
             source, target = (names.get(each, each) for each in ends(edge))
-            own = {"_type": edge.type} | ({} if edge.ends else {"_id": edge.id})
+            own = {":type": edge.type} | ({} if edge.ends else {":id": edge.id})
             graph.add_edges_from([(source, target, edge.id, edge.properties | own)])
     return graph
 
@@ -78,11 +81,12 @@ def typed_rows(
     known = set(several_ends)
     found = {}
     for name, attributes in graph.nodes(data=True):
-        found[name] = (_labels(attributes, label) or [label])[0], attributes.get("_key", name)
+        own_key = attributes.get(":key", attributes.get(key, name))
+        found[name] = (_labels(attributes, label) or [label])[0], own_key
         nodes[found[name][0]].append(_properties(attributes, key, name))
     for source, target, attributes in graph.edges(data=True):
         (begin, first), (end, second) = found[source], found[target]
-        name = attributes.get("_type", type)
+        name = attributes.get(":type", type)
         row = {f"`{k}`" if k in ("from", "to") else k: v for k, v in _own(attributes).items()}
         table = f"{begin}:{name}:{end}"
         edges[table if table in known else name].append(row | {"from": first, "to": second})
@@ -90,33 +94,32 @@ def typed_rows(
 
 
 def open_rows(graph: networkx.Graph, label: str, type: str, key: str) -> tuple[Tables, Tables]:
-    """The stored rows of an open graph. Ids follow from names, so a second load updates."""
+    """The stored rows of an open graph. Ids follow from names, so a second load is refused."""
     ids, nodes, edges = {}, [], []
     for name, attributes in graph.nodes(data=True):
         labels = _labels(attributes, label)
-        ids[name] = attributes.get("_id") or _id(sorted(labels), attributes.get("_key", name))
+        ids[name] = attributes.get(":id") or _id(sorted(labels), attributes.get(":key", name))
         properties = _stored(_properties(attributes, key, name))
         nodes.append({"id": ids[name], "labels": labels, "properties": properties})
-    listed = graph.edges(data=True, keys=True) if graph.is_multigraph() else graph.edges(data=True)
-    for source, target, *parallel, attributes in listed:
-        name = attributes.get("_type", type)
-        id = attributes.get("_id") or _id(ids[source], ids[target], name, parallel)
+    for source, target, attributes in graph.edges(data=True):
+        name = attributes.get(":type", type)
+        id = attributes.get(":id") or str(uuid.uuid4())
         row = {"id": id, "type": name, "properties": _stored(_own(attributes))}
         edges.append(row | {"from": ids[source], "to": ids[target]})
     return {"Node": nodes}, {"Relationship": edges}
 
 
 def _labels(attributes: Mapping[str, Any], default: str) -> list[str]:
-    labels = attributes.get("_labels", default)
+    labels = attributes.get(":labels", default)
     return [labels] if isinstance(labels, str) else list(labels)
 
 
 def _own(attributes: Mapping[str, Any]) -> dict[str, Any]:
-    return {k: v for k, v in attributes.items() if k not in ("_labels", "_type", "_id", "_key")}
+    return {k: v for k, v in attributes.items() if k not in (":labels", ":type", ":id", ":key")}
 
 
 def _properties(attributes: Mapping[str, Any], key: str, name: Hashable) -> dict[str, Any]:
-    is_ours = "_id" in attributes or "_key" in attributes
+    is_ours = ":id" in attributes or ":key" in attributes
     if not is_ours and attributes.get(key, name) != name:
         raise InvalidRequestError(
             f"The node {name!r} has an attribute {key!r} with another value",
@@ -128,11 +131,22 @@ def _properties(attributes: Mapping[str, Any], key: str, name: Hashable) -> dict
 
 def _stored(properties: Mapping[str, Any]) -> dict[str, Any]:
     try:
-        return {str(k): encode(v) for k, v in properties.items() if v is not None}
+        return {str(k): _value(v) for k, v in properties.items() if v is not None}
     except TypeError as error:
         raise InvalidRequestError(
             f"An attribute cannot be sent: {error}", code="invalid_request"
         ) from error
+
+
+def _value(value: Any) -> Any:
+    """Stored rows have other forms than parameters for some values."""
+    if isinstance(value, timedelta):
+        value = Duration.of(value)
+    if isinstance(value, Duration):
+        return {"$duration": [value.months, value.days, value.seconds, value.nanoseconds]}
+    if isinstance(value, bytes):
+        return {"$bytes": base64.b64encode(value).decode()}
+    return [_value(each) for each in value] if isinstance(value, (list, tuple)) else encode(value)
 
 
 def _id(*parts: Any) -> str:

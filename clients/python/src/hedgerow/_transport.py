@@ -117,6 +117,7 @@ class Transport:
         self._checks = {url: HealthCheck(self._http, url) for url in address.urls}
         # In a notebook, people rarely close a client.
         self.close = weakref.finalize(self, self._http.close)
+        self.close.atexit = self._locate is None  # a holder still sends requests at the exit
 
     def json(self, call: Call) -> Any:
         """The JSON of the response."""

@@ -201,7 +201,8 @@ class Client:
             name: The actor of its commits.
             right: Each right includes those before it.
             graphs: The only graphs that it sees, or patterns such as ``cust/*``. Default: all.
-            branches: The prefix of the branches that it can write, such as ``agent/``.
+            branches: The prefix of the branches that it can write, such as ``agent/``, or one
+                name followed by ``$``.
             queries: Limits it to running these stored queries of its ``graphs``.
             valid: How long it is valid. Default: until it is revoked.
             key: The idempotency key.

@@ -345,12 +345,13 @@ class Graph:
     ) -> Commit:
         """Writes a graph of NetworkX as one commit. Attributes become properties.
 
-        An undirected edge is written once. A second load updates the rows of the first.
+        An undirected edge is written once. It only adds, and fails if a node exists. To write
+        computed values back, pass them to :meth:`query` as a parameter.
 
         Args:
             graph: Of any of the four classes.
-            label: Of the nodes without the attribute ``_labels``; in a typed graph, their type.
-            type: Of the edges without the attribute ``_type``.
+            label: Of the nodes without the attribute ``:labels``; in a typed graph, their type.
+            type: Of the edges without the attribute ``:type``.
             key: The property for the name of a node, unless that is from ``to_networkx``.
             at: The branch.
             message: The message of the commit.
@@ -362,7 +363,7 @@ class Graph:
         else:
             names = [each["name"] for each in schema["edges"]]
             rows = _networkx.typed_rows(graph, label, type, key, names)
-        return self.load(*rows, at=at, message=message, progress=progress)
+        return self.load(*rows, at=at, mode="insert", message=message, progress=progress)
 
     def to_networkx(self, key: str | None = None, *, at: View = "main") -> networkx.MultiDiGraph:
         """All nodes and edges of a view. See :meth:`Result.to_networkx`."""

@@ -18,7 +18,7 @@ from .client import Client
 from .errors import HedgerowError, InvalidRequestError
 from .models import Token
 
-Setting = str | int | bool | os.PathLike[str] | Sequence[str | os.PathLike[str]]
+Setting = str | int | float | bool | os.PathLike[str] | Sequence[str | os.PathLike[str]]
 
 #: The clients that have a hold. One that nobody refers to keeps it, because a driver may use it.
 _OPEN: set[LocalClient] = set()
@@ -45,8 +45,8 @@ class LocalClient(Client):
     def bolt(self, address: str) -> tuple[str, str, str]:
         """The URI, user and password with which a driver for Neo4j works on a graph or branch.
 
-        The password reads and writes only this graph. For a branch, it writes only to the branches
-        whose names begin with its name. It ends with :meth:`close`.
+        The password reads only this graph, and writes only to this branch.
+        It ends with :meth:`close`.
 
         Args:
             address: ``shop``, or ``shop@agent/7``.
@@ -62,9 +62,8 @@ class LocalClient(Client):
         graph, _, branch = address.partition("@")
         self.graph(graph).query("RETURN 1", at=branch or "main")
         if address not in self._bolt_tokens:
-            prefix = None if branch in ("", "main") else branch
             self._bolt_tokens[address] = self.create_token(
-                "bolt", "write", graphs=[graph], branches=prefix
+                "bolt", "write", graphs=[graph], branches=f"{branch or 'main'}$"
             )
         return f"bolt://127.0.0.1:{port}", address, str(self._bolt_tokens[address].secret)
 
@@ -78,13 +77,15 @@ class LocalClient(Client):
     def close(self) -> None:
         """Ends the hold. The last holder returns when the node has exited."""
         _OPEN.discard(self)
-        with suppress(HedgerowError):
-            while self._bolt_tokens:
-                self.revoke_token(self._bolt_tokens.popitem()[1].id)
-        super().close()
-        self._node.release()
-        if self._is_temporary:
-            shutil.rmtree(self.directory, ignore_errors=True)
+        try:
+            with suppress(HedgerowError):
+                while self._bolt_tokens:
+                    self.revoke_token(self._bolt_tokens.popitem()[1].id)
+        finally:
+            super().close()
+            self._node.release()
+            if self._is_temporary:
+                shutil.rmtree(self.directory, ignore_errors=True)
 
     def _forked(self) -> None:
         self._is_temporary = False
@@ -110,7 +111,7 @@ def open(directory: str | os.PathLike[str] | None = None, **settings: Setting) -
         ConflictError: Its node runs with other settings, or a server or a Java program has it.
         NodeError: The node did not start. The message has its reason.
     """
-    texts = {name.replace("_", "-"): _text(value) for name, value in settings.items()}
+    texts = {name.replace("_", "-"): _text(name, value) for name, value in settings.items()}
     if sys.platform == "win32":
         raise InvalidRequestError(
             "A node cannot run on Windows", code="invalid_request", fix="use WSL 2, or connect()"
@@ -130,14 +131,26 @@ def open(directory: str | os.PathLike[str] | None = None, **settings: Setting) -
         raise
 
 
-def _text(value: Setting) -> str:
-    if isinstance(value, int):
+def _text(name: str, value: Setting) -> str:
+    """Paths become absolute, because another process may restart the node."""
+    if isinstance(value, (int, float)):
         return str(value).lower()
-    if isinstance(value, str):
-        return value
-    if isinstance(value, os.PathLike):
-        return str(Path(value).absolute())
-    return ",".join(_text(each) for each in value)
+    if isinstance(value, str) and name.endswith(
+        ("_folders", "_location", "_locations", "_drivers")
+    ):
+        return ",".join(
+            each if "://" in each or each == "none" else os.path.abspath(each)
+            for each in value.split(",")
+        )
+    if isinstance(value, (str, os.PathLike)):
+        return value if isinstance(value, str) else os.path.abspath(value)
+    if not isinstance(value, Sequence):
+        raise InvalidRequestError(
+            f"{name} cannot be {value!r}",
+            code="invalid_request",
+            fix="pass a text, or leave it out",
+        )
+    return ",".join(_text(name, each) for each in value)
 
 
 def _close_all() -> None:

@@ -160,8 +160,8 @@ class Result(Sequence[Row]):
     def to_networkx(self, key: str | None = None) -> networkx.MultiDiGraph:
         """The nodes, edges and paths in the rows, also inside lists and maps, each of them once.
 
-        Attributes are the properties, and ``_labels`` of a node or ``_type`` of an edge. ``_id`` or
-        ``_key`` identifies it for :meth:`Graph.load_networkx`.
+        Attributes are the properties, and ``:labels`` of a node or ``:type`` of an edge. ``:id`` or
+        ``:key`` identifies it for :meth:`Graph.load_networkx`.
 
         Args:
             key: The property that names a node. Without it, and for the end of an edge that is not

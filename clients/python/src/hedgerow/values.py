@@ -311,10 +311,12 @@ def encode_bytes(value: bytes) -> str:
 
 def plain(value: Any) -> Any:
     """The Python value of a scalar, array or series of NumPy, pandas or Polars."""
+    if str(getattr(value, "dtype", "")) in ("datetime64[ns]", "timedelta64[ns]"):
+        value = value.astype(str(value.dtype).replace("ns", "us"))  # or they become integers
     for name in ("tolist", "to_list", "item"):
         convert = getattr(value, name, None)
-        if callable(convert):
-            return convert()
+        if callable(convert) and type(converted := convert()) is not type(value):
+            return converted
     raise TypeError(f"{type(value).__name__} is not a type that Hedgerow can store")
 
 

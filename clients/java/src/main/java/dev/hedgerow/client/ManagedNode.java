@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +31,9 @@ public final class ManagedNode implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
     private static final int RESTARTS_A_MINUTE = 3;
     private static final int OUTPUT_MAX = 1 << 20;
+
+    /** A start unpacks the library of the store. */
+    private static final int FREE_MIN = 32 << 20;
 
     /** Job control gives the node its own process group, which signals to ours do not reach. */
     private static final String DETACHED = "set -m; \"$@\" & wait $!";
@@ -85,6 +87,9 @@ public final class ManagedNode implements AutoCloseable {
         try {
             if (!hold.isAlive()) {
                 hold.close();
+                if (!Address.tokenIn(directory).equals(Optional.of(hold.token()))) {
+                    throw ended("has lost its directory, which was deleted or moved");
+                }
                 restarts.removeIf(each -> each.passed(environment.clock()));
                 if (restarts.size() == RESTARTS_A_MINUTE) {
                     throw ended("has ended repeatedly, and rests for a minute");
@@ -141,7 +146,8 @@ public final class ManagedNode implements AutoCloseable {
                 List<String> names = files.map(file -> file.getFileName().toString()).toList();
                 isOurs =
                         Set.of("logs", "lost+found").containsAll(names)
-                                || !Collections.disjoint(names, Set.of("lock", "store"));
+                                || Files.isRegularFile(directory.resolve("store/FORMAT"))
+                                || Files.isRegularFile(output);
             }
         }
         if (!isOurs) {
@@ -211,6 +217,12 @@ public final class ManagedNode implements AutoCloseable {
     }
 
     private ClientException ended(String how) {
+        if (Files.exists(directory) && directory.toFile().getUsableSpace() < FREE_MIN) {
+            return ClientException.local(
+                    Failure.DISK_FULL,
+                    "The node of %s %s, and its disk is full: free some space"
+                            .formatted(directory, how));
+        }
         return ClientException.local(
                 Failure.UNAVAILABLE,
                 "The node of %s %s. See %s. %s".formatted(directory, how, output, printed()));

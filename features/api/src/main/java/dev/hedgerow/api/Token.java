@@ -79,8 +79,8 @@ public record Token(
      *     deletion of graphs and the administration of tokens.
      * @param graphs names or ids of graphs, or patterns in which an asterisk stands for any
      *     characters. The token sees only these. Default: all graphs. An empty list means none.
-     * @param branches the prefix of branches that the token can write, such as {@code agent/}.
-     *     Default: all branches. An empty text means none.
+     * @param branches the prefix of branches that the token can write, such as {@code agent/}, or
+     *     one name followed by {@code $}. Default: all branches. An empty text means none.
      * @param queries names of stored queries. The token can then only run these, on its {@code
      *     graphs}, with their text of {@code main}. A mutation also needs the right {@code write}.
      * @param validSeconds default: never expires

@@ -46,8 +46,8 @@ public record Principal(
      *
      * @param graphs the accessible graphs; none for an empty set, all of the tenant if absent
      * @param patterns for the names of further graphs, which need not exist yet
-     * @param branches the prefix of the branches that it can write to; none for an empty text, all
-     *     if absent
+     * @param branches the prefix of the branches that it can write to, or one name and {@code $};
+     *     none for an empty text, all if absent
      * @param queries the names of stored queries; if present, the token can run these and do
      *     nothing else
      */
@@ -81,7 +81,7 @@ public record Principal(
         }
 
         public boolean includesBranch(String branch) {
-            return branches.map(prefix -> !prefix.isEmpty() && branch.startsWith(prefix))
+            return branches.map(prefix -> !prefix.isEmpty() && (branch + "$").startsWith(prefix))
                     .orElse(true);
         }
 

@@ -222,6 +222,25 @@ public final class Main {
                         () -> signInLink(files, url),
                         () -> System.exit(0));
         files.announceHolds(url, new Holds(host, world).port());
+        // a notebook deletes its directory and opens it again, while the old handle lives
+        var _ =
+                world.threads()
+                        .start(
+                                "directory",
+                                () -> {
+                                    while (true) {
+                                        world.clock().sleep(Duration.ofMillis(200));
+                                        haltIfLost(files);
+                                    }
+                                });
+    }
+
+    /** Closing the store would write to the directory that has the path now. */
+    private static void haltIfLost(NodeFiles files) {
+        if (files.isLost()) {
+            System.err.println("hedgerow: the data directory was deleted or moved");
+            Runtime.getRuntime().halt(Failure.INPUT_OUTPUT.kind().exitCode());
+        }
     }
 
     private String signInLink(NodeFiles files, String url) {
@@ -413,6 +432,7 @@ public final class Main {
 
     /** Ends the process with exit code 0. Without it, a JVM that gets a signal exits with 143. */
     private void stop(HttpServer httpServer, Node node, NodeFiles files, CountDownLatch stopped) {
+        haltIfLost(files);
         try {
             node.stepDown();
             bolt.get().ifPresent(BoltServer::close);

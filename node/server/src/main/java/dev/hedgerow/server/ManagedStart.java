@@ -41,6 +41,11 @@ record ManagedStart(Map<String, String> settings) {
         var flags = new ArrayList<>(given);
         flags.remove(FLAG);
         settings.forEach((key, value) -> {
+            if (key.equals("data") || key.equals("config")) {
+                throw HedgerowException.of(
+                        Failure.INVALID_CONFIGURATION,
+                        "A managed node cannot have the setting '%s': leave it out".formatted(key));
+            }
             if (!key.equals("heap")) {
                 flags.add("--%s=%s".formatted(key, value));
             }

@@ -21,7 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -103,7 +106,7 @@ public final class McpCommand {
                         Versions.home().resolve("bin/hedgerow"),
                         Versions.own(),
                         path(directory.get()),
-                        settings == null ? Map.of() : settings,
+                        absolute(settings == null ? Map.of() : settings),
                         session.environment())) {
             return name.isEmpty()
                     ? relay(node.client(Optional.empty()).mcp())
@@ -118,6 +121,24 @@ public final class McpCommand {
                         session.variable("HOME").orElse(System.getProperty("user.home")),
                         text.substring(2))
                 : Path.of(text);
+    }
+
+    /** Another process may restart the node. */
+    private Map<String, String> absolute(Map<String, String> settings) {
+        var absolute = new LinkedHashMap<>(settings);
+        absolute.replaceAll((key, value) ->
+                !key.matches(".*-(folders|locations?|drivers)")
+                        ? value
+                        : Stream.of(value.split(",", -1))
+                                .map(each ->
+                                        each.contains("://") || each.equals("none")
+                                                ? each
+                                                : path(each)
+                                                        .toAbsolutePath()
+                                                        .normalize()
+                                                        .toString())
+                                .collect(Collectors.joining(",")));
+        return absolute;
     }
 
     private int relayAs(ManagedNode node, String name, Optional<String> branches)
@@ -136,15 +157,21 @@ public final class McpCommand {
                                 branches,
                                 Optional.empty(),
                                 Optional.empty()));
+        var isRevoked = new AtomicBoolean();
+        Runnable revoke =
+                () -> {
+                    if (!isRevoked.getAndSet(true) && node.isRunning()) {
+                        var _ =
+                                administrator.call(
+                                        AccessEndpoints.REVOKE_TOKEN,
+                                        new AccessEndpoints.OfToken(token.id()));
+                    }
+                };
+        Runtime.getRuntime().addShutdownHook(new Thread(revoke));
         try {
             return relay(node.client(token.token()).mcp());
         } finally {
-            if (node.isRunning()) {
-                var _ =
-                        administrator.call(
-                                AccessEndpoints.REVOKE_TOKEN,
-                                new AccessEndpoints.OfToken(token.id()));
-            }
+            revoke.run();
         }
     }
 

@@ -74,7 +74,7 @@ public final class TokenCommands implements PlainCommand.Group {
                             names = "--branches",
                             paramLabel = "PREFIX",
                             description =
-                                    "The prefix of branches that it can write to; default: all")
+                                    "The prefix of branches that it can write to, or NAME$ for one; default: all")
                     Optional<String> branches,
             @Option(
                             names = "--query",
@@ -154,7 +154,11 @@ public final class TokenCommands implements PlainCommand.Group {
         return graphs.map(names -> names.isEmpty() ? "no graph" : String.join(", ", names))
                         .orElse("all graphs")
                 + branches.map(prefix ->
-                                prefix.isEmpty() ? ", no branch" : ", branches " + prefix + "*")
+                                prefix.isEmpty()
+                                        ? ", no branch"
+                                        : prefix.endsWith("$")
+                                                ? ", branch " + prefix.replace("$", "")
+                                                : ", branches " + prefix + "*")
                         .orElse("")
                 + queries.map(names ->
                                 names.isEmpty()

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class NodeFiles {
 
     private final Path data;
     private final Path home;
+    private final Optional<Object> lock;
     private final List<Path> opened;
 
     /**
@@ -68,6 +70,7 @@ public final class NodeFiles {
     public NodeFiles(Path data, Path home) {
         this.data = data;
         this.home = home;
+        this.lock = lockIdentity();
         try {
             DurableFiles.names(uploads())
                     .forEach(name -> DurableFiles.delete(uploads().resolve(name)));
@@ -102,6 +105,18 @@ public final class NodeFiles {
      * private first.
      */
     public static FolderLock lock(Path data) {
+        // a start empties these
+        boolean hasOtherFiles =
+                Stream.of("uploads", "scratch")
+                        .anyMatch(name -> !DurableFiles.names(data.resolve(name)).isEmpty());
+        if (hasOtherFiles
+                && !Files.isRegularFile(data.resolve("lock"))
+                && !Files.isRegularFile(data.resolve("store/FORMAT"))) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "%s has files in 'uploads' or 'scratch', and no database; choose another directory with --data"
+                            .formatted(data));
+        }
         if (PrivateFolders.isEmpty(data)) {
             var _ = isClosedNow(data);
         }
@@ -323,6 +338,24 @@ public final class NodeFiles {
             Files.write(data.resolve("node.json"), JsonMapper.shared().writeValueAsBytes(fields));
         } catch (IOException e) {
             throw failed(e, data.resolve("node.json"));
+        }
+    }
+
+    /**
+     * Whether the directory was deleted or moved since the start. Its path may be another
+     * database's now.
+     */
+    public boolean isLost() {
+        return !lock.equals(lockIdentity());
+    }
+
+    private Optional<Object> lockIdentity() {
+        try {
+            return Optional.ofNullable(
+                    Files.readAttributes(data.resolve("lock"), BasicFileAttributes.class)
+                            .fileKey());
+        } catch (IOException _) {
+            return Optional.empty();
         }
     }
 }

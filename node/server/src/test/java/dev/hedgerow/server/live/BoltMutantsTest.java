@@ -21,7 +21,7 @@ final class BoltMutantsTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    OpenGraphTest | thirtyConcurrentIndexesAreCreatedBesideWriters | service.job.ChangeRule | return ApplySchema.targets(request.graph()); | return List.of();
+                    OpenGraphTest | thirtyConcurrentIndexesAreCreatedBesideWriters | database.host.ChangeRule | return ApplySchema.targets(request.graph()); | return List.of();
                     BoltTest | concurrentCommandsBesideTransactionsFailNoneAndScanNothing | columns.VersionReader | Tables migrated = | if (view.schema().isOpen()) return null; Tables migrated =
                     BoltTest | releaseHidesLaterCommitsExceptFromABookmarkOfItsOwnBranch | bolt.session.Bookmarks | parts[2].equals(branch(database)) | true
                     BoltHostileClientsTest | openTransactionsCountAsRequestsOfTheirToken | bolt.session.Account | var _ = ticket(); | ;
