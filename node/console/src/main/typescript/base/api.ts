@@ -469,7 +469,7 @@ export interface CreateToken {
     right?: "read" | "write" | "administer";
     /** Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none. */
     graphs?: string[];
-    /** The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none. */
+    /** The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty text means none. */
     branches?: string;
     /** Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`. */
     queries?: string[];

@@ -2325,7 +2325,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 128, description: "The actor of commits and operations"}
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none."}
-        branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`. Default: all branches. An empty text means none."}
+        branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty text means none."}
         queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
         validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
       additionalProperties: false
