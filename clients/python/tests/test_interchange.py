@@ -62,7 +62,7 @@ def test_branch_stays_after_a_conflict_and_for_a_review(shop: hedgerow.Graph) ->
     shop.query("CREATE (:Customer {id_: 'ada'})")
     visit = "MATCH (c:Customer) SET c.visits = $n"
 
-    with pytest.raises(hedgerow.MergeConflictError), shop.branch("mine") as draft:  # noqa: PT012
+    with pytest.raises(hedgerow.MergeConflictError, match="was kept"), shop.branch("mine") as draft:  # noqa: PT012
         draft.query(visit, {"n": 1})
         shop.query(visit, {"n": 2})
     with pytest.raises(hedgerow.ConflictError), shop.branch("mine"):
@@ -169,6 +169,7 @@ def test_connected_nodes_are_drawn(db: hedgerow.Client, schema: str | None) -> N
 
     drawing = ElementTree.fromstring(f"<all>{html}</all>")
     assert [len(drawing.findall(f".//{tag}")) for tag in ("circle", "path", "table")] == [2, 3, 1]
+    assert "←" in str(graph.query("MATCH p = (:Post)<-[:WROTE]-() RETURN p").scalar())
     assert "<svg" not in graph.query("MATCH (n) RETURN n")._repr_html_()
 
 

@@ -317,5 +317,7 @@ def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) ->
             assert memory.query(COUNT).scalar() == 0
             assert [each.from_ for each in memory.reviews.list()] == ["agent/1"]
             assert memory.commits("agent/1")[0].actor == "robin"
+            reviews = [command[0], "review", "list", "memory", "--open", str(tmp_path)]
+            assert b"agent/1" in subprocess.check_output(reviews)
             assert pid(tmp_path) == node
     eventually(lambda: not is_running(node))

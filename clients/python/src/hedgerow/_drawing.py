@@ -14,7 +14,8 @@ from .values import Edge, Node
 _ROWS_MAX = 1_000
 _NODES_MAX = 100
 _EDGES_MAX = 300
-_WIDTH, _HEIGHT, _MARGIN, _RADIUS = 720, 420, 50, 9
+_LABELLED_MAX = 30
+_WIDTH, _HEIGHT, _MARGIN, _RADIUS = 720, 420, 80, 9
 
 
 def svg(rows: Sequence[Any]) -> str:
@@ -26,6 +27,10 @@ def svg(rows: Sequence[Any]) -> str:
         return ""
     at = _layout(list(nodes), [ends(each) for each in edges.values()])
     shapes = [_arrow(each, *(at[end] for end in ends(each))) for each in edges.values()]
+    for edge in edges.values() if len(edges) <= _LABELLED_MAX else ():
+        middle = sum(at[end] for end in ends(edge)) / 2
+        place = f'x="{middle.real:.0f}" y="{middle.imag - 3:.0f}"'
+        shapes.append(f'<text {place} fill="#888" font-size="9">{escape(edge.type[:24])}</text>')
     shapes += [_circle(node, at[name]) for name, node in nodes.items()]
     return (
         f'<svg viewBox="0 0 {_WIDTH} {_HEIGHT}" width="{_WIDTH}" style="max-width: 100%" role="img"'
@@ -80,8 +85,9 @@ def _arrow(edge: Edge, begin: complex, end: complex) -> str:
 def _circle(node: Node, at: complex) -> str:
     hue = zlib.crc32(node.type.encode()) % 360
     name = str(node.key) if node.caption is None else node.caption
+    shown = name if len(name) <= 24 else name[:23] + "…"
     return (
         f'<g transform="translate({at.real:.0f} {at.imag:.0f})"><title>{escape(node.type)}</title>'
         f'<circle r="{_RADIUS}" fill="hsl({hue} 55% 55%)"/>'
-        f'<text y="22" fill="currentColor">{escape(name[:24])}</text></g>'
+        f'<text y="22" fill="currentColor">{escape(shown)}</text></g>'
     )

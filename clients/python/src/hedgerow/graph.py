@@ -410,7 +410,13 @@ class Graph:
                 self.delete_branch(draft.name)
             raise
         if then == "merge":
-            draft.merged = self.merge(draft.name, of, message=message)
+            try:
+                draft.merged = self.merge(draft.name, of, message=message)
+            except HedgerowError as error:
+                error.fix = (
+                    f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
+                )
+                raise
             self.delete_branch(draft.name)
         elif then == "review":
             draft.review = self.reviews.open(draft.name, of, message=message or "")

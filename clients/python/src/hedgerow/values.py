@@ -100,7 +100,12 @@ class Path:
         return True
 
     def __str__(self) -> str:
-        return " → ".join(_key_text(node.key) for node in self.nodes)
+        names = [node.caption or _key_text(node.key) for node in self.nodes]
+        text = names[0]
+        for node, edge, name in zip(self.nodes, self.edges, names[1:], strict=False):
+            is_forward = edge.source == node.key and edge.ends[:1] in ((), (node.type,))
+            text += f" {'→' if is_forward else '←'} {name}"
+        return text
 
 
 def _key_text(key: Any) -> str:

@@ -37,6 +37,7 @@ public final class Main {
             return 0;
         }
         int code = line.execute(arguments.toArray(String[]::new));
+        session.release();
         try {
             terminal.check();
             return code;

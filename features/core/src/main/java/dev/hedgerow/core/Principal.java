@@ -101,7 +101,9 @@ public record Principal(
                     limits.add(
                             prefix.isEmpty()
                                     ? "reading"
-                                    : "branches that begin with '" + prefix + "'"));
+                                    : prefix.endsWith("$")
+                                            ? "the branch '" + prefix.replace("$", "") + "'"
+                                            : "branches that begin with '" + prefix + "'"));
             return String.join(" and to ", limits);
         }
 

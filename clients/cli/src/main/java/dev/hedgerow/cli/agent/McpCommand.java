@@ -3,7 +3,6 @@ package dev.hedgerow.cli.agent;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.session.Versions;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.Graphs;
 import dev.hedgerow.client.HedgerowClient;
@@ -16,15 +15,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -67,12 +63,6 @@ public final class McpCommand {
             })
     int serve(
             @Option(
-                            names = "--open",
-                            paramLabel = "DIR",
-                            description =
-                                    "Start or join the node of this directory; it ends with its last user")
-                    Optional<String> directory,
-            @Option(
                             names = "--as",
                             paramLabel = "NAME",
                             description =
@@ -91,54 +81,18 @@ public final class McpCommand {
                                     "With --open: a setting of the node, or heap; can be repeated")
                     @Nullable Map<String, String> settings)
             throws IOException {
-        if ((directory.isEmpty() && (name.isPresent() || settings != null))
-                || (name.isEmpty() && branches.isPresent())) {
+        if (name.isEmpty() && branches.isPresent()) {
+            throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
+        }
+        Optional<ManagedNode> node = session.managed(settings == null ? Map.of() : settings);
+        if (node.isEmpty() && (name.isPresent() || settings != null)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--as and --set need --open, and --branches needs --as. For a server, make a token with 'hedgerow token create'");
+                    "--as and --set need --open. For a server, make a token with 'hedgerow token create'");
         }
-        if (directory.isEmpty()) {
-            return relay(session.node().mcp());
-        }
-        session.requireNoAddress("--open");
-        try (var node =
-                new ManagedNode(
-                        Versions.home().resolve("bin/hedgerow"),
-                        Versions.own(),
-                        path(directory.get()),
-                        absolute(settings == null ? Map.of() : settings),
-                        session.environment())) {
-            return name.isEmpty()
-                    ? relay(node.client(Optional.empty()).mcp())
-                    : relayAs(node, name.get(), branches);
-        }
-    }
-
-    /** The configuration of an agent passes through no shell, which would expand the tilde. */
-    private Path path(String text) {
-        return text.startsWith("~/")
-                ? Path.of(
-                        session.variable("HOME").orElse(System.getProperty("user.home")),
-                        text.substring(2))
-                : Path.of(text);
-    }
-
-    /** Another process may restart the node. */
-    private Map<String, String> absolute(Map<String, String> settings) {
-        var absolute = new LinkedHashMap<>(settings);
-        absolute.replaceAll((key, value) ->
-                !key.matches(".*-(folders|locations?|drivers)")
-                        ? value
-                        : Stream.of(value.split(",", -1))
-                                .map(each ->
-                                        each.contains("://") || each.equals("none")
-                                                ? each
-                                                : path(each)
-                                                        .toAbsolutePath()
-                                                        .normalize()
-                                                        .toString())
-                                .collect(Collectors.joining(",")));
-        return absolute;
+        return name.isEmpty()
+                ? relay(session.node().mcp())
+                : relayAs(node.orElseThrow(), name.get(), branches);
     }
 
     private int relayAs(ManagedNode node, String name, Optional<String> branches)

@@ -44,6 +44,14 @@ public final class Options {
     public Optional<Path> data = Optional.empty();
 
     @Option(
+            names = "--open",
+            paramLabel = "DIR",
+            scope = ScopeType.INHERIT,
+            description =
+                    "Instead of a server: start or join the node of this directory, which ends with its last user")
+    Optional<String> open = Optional.empty();
+
+    @Option(
             names = {"-o", "--output"},
             paramLabel = "table|json",
             scope = ScopeType.INHERIT,

@@ -4,14 +4,19 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the command: its options, the node it talks to, and where it prints. */
@@ -24,6 +29,7 @@ public final class Session {
     private final Map<String, String> environment;
     private @Nullable Address address;
     private @Nullable HedgerowClient node;
+    private @Nullable ManagedNode managed;
 
     public Session(
             Options options,
@@ -53,7 +59,11 @@ public final class Session {
     public HedgerowClient node() {
         HedgerowClient found = node;
         if (found == null) {
-            found = HedgerowClient.connect(address(), world, RETRY_TIMEOUT);
+            found =
+                    managed(Map.of())
+                            .map(each -> each.client(Optional.empty()))
+                            .orElseGet(
+                                    () -> HedgerowClient.connect(address(), world, RETRY_TIMEOUT));
             node = found;
         }
         return found;
@@ -70,7 +80,9 @@ public final class Session {
 
     /** The graph of commands that name none. */
     public CurrentGraph current() {
-        return new CurrentGraph(environment, () -> address().url().toString());
+        return new CurrentGraph(
+                environment,
+                () -> options.open.map(this::absolute).orElseGet(() -> address().url().toString()));
     }
 
     public boolean json() {
@@ -110,12 +122,49 @@ public final class Session {
                                         + String.join(", ", names)));
     }
 
-    /** Refuses the options that name a server, beside one that makes them meaningless. */
-    public void requireNoAddress(String option) {
-        if (!options.wish().equals(Address.AddressOptions.NONE)) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    option + " cannot be combined with --url, --token or --data");
+    /**
+     * The node of {@code --open}, which is held until {@link #release}.
+     *
+     * @param settings of the node; they count at the first call
+     */
+    public Optional<ManagedNode> managed(Map<String, String> settings) {
+        if (managed == null && options.open.isPresent()) {
+            if (!options.wish().equals(Address.AddressOptions.NONE)) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "--open cannot be combined with --url, --token or --data");
+            }
+            var fixed = new HashMap<>(settings);
+            // another process may restart the node
+            fixed.replaceAll((key, value) ->
+                    key.matches(".*-(folders|locations?|drivers)") && !value.equals("none")
+                            ? Stream.of(value.split(",", -1))
+                                    .map(each -> each.contains("://") ? each : absolute(each))
+                                    .collect(Collectors.joining(","))
+                            : value);
+            managed =
+                    new ManagedNode(
+                            Versions.home().resolve("bin/hedgerow"),
+                            Versions.own(),
+                            Path.of(absolute(options.open.get())),
+                            fixed,
+                            world);
+        }
+        return Optional.ofNullable(managed);
+    }
+
+    /** The configuration of an agent passes through no shell, which would expand the tilde. */
+    private String absolute(String path) {
+        String home = variable("HOME").orElse(System.getProperty("user.home"));
+        return Path.of(path.startsWith("~/") ? home + path.substring(1) : path)
+                .toAbsolutePath()
+                .normalize()
+                .toString();
+    }
+
+    public void release() {
+        if (managed != null) {
+            managed.close();
         }
     }
 }
