@@ -228,3 +228,10 @@ def test_result_shows_a_table(shop: Graph) -> None:
     html = result._repr_html_()
     assert html.count("<tr>") == 21
     assert "&lt;b&gt;" in html
+
+
+def test_queries_share_a_connection(shop: hedgerow.Graph, monkeypatch: pytest.MonkeyPatch) -> None:
+    shop.query("RETURN 1")
+    monkeypatch.delattr("socket.create_connection")
+
+    assert shop.query("RETURN 2").scalar() == 2

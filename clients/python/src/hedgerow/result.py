@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, overload
 
@@ -230,6 +231,9 @@ class ResultStream(Iterator[Row]):
                     [decode(cell) if type(cell) in (dict, list) else cell for cell in line]
                 )
             self._summary = line["summary"]
+            # only a response that was read to its end leaves its connection for the next call
+            with suppress(ValueError, httpx.TransportError):
+                next(self._lines, None)
             self.close()
         raise StopIteration
 
