@@ -122,6 +122,7 @@ except KeyboardInterrupt:
             assert line(last) == "open"
             starter.kill()
             starter.wait()
+            hedgerow.open(tmp_path).close()  # would wait for the exit of a node that stops
             print(file=last.stdin, flush=True)
             assert (line(last), pid(tmp_path)) == ("0", node)
 
@@ -133,14 +134,16 @@ except KeyboardInterrupt:
 def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
     db = hedgerow.open(tmp_path)
     db.create_graph("g")
-    rounds = int(os.environ.get("ROUNDS", "2"))
+    rounds = int(os.environ.get("ROUNDS", "3"))
     for i in range(rounds):
         with ThreadPoolExecutor() as threads:
             closed = threads.submit(db.close)
-            time.sleep(0.002 * (i % 5))  # varies who is first
+            time.sleep(0.005 * (i % 5))  # varies who is first
             db = hedgerow.open(tmp_path)
+            node = pid(tmp_path)
             db.graph("g").query("CREATE ()")
             closed.result()
+            assert is_running(node)
     with db:
         assert db.graph("g").query(COUNT).scalar() == rounds
 
