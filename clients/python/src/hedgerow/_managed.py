@@ -5,6 +5,7 @@ from __future__ import annotations
 import hmac
 import json
 import os
+import re
 import secrets
 import shutil
 import socket
@@ -293,7 +294,8 @@ class ManagedNode:
 
     def _printed(self) -> str:
         with suppress(OSError):
-            return self._output.read_bytes()[self._read_from :].decode(errors="replace").strip()
+            text = self._output.read_bytes()[self._read_from :].decode(errors="replace")
+            return re.sub("WARNING: Using incubator.*", "", text).strip()
         return ""
 
     def _ended(self, how: str) -> NodeError:

@@ -75,12 +75,6 @@ public interface ResourceAccount {
         return Scope.CURRENT.orElse(UNLIMITED);
     }
 
-    /** An immutable list in a primitive array, which is far smaller than its boxed elements. */
-    interface PackedList {
-        /** The bytes of the array. */
-        long bytes();
-    }
-
     /** Hides the scoped value, which an interface cannot. */
     final class Scope {
         private static final ScopedValue<ResourceAccount> CURRENT = ScopedValue.newInstance();

@@ -210,7 +210,9 @@ public final class ManagedNode implements AutoCloseable {
         try {
             byte[] all = Files.readAllBytes(output);
             int from = Math.clamp(outputFrom, Math.max(0, all.length - 2_000), all.length);
-            return new String(all, from, all.length - from, StandardCharsets.UTF_8).strip();
+            return new String(all, from, all.length - from, StandardCharsets.UTF_8)
+                    .replaceAll("WARNING: Using incubator.*", "")
+                    .strip();
         } catch (IOException _) {
             return "";
         }

@@ -19,6 +19,11 @@ public final class NodeValue {
         return number;
     }
 
+    /** What its number refers to. */
+    public EntityReader graph() {
+        return graph;
+    }
+
     /** The text that identifies the node in every version of the graph. */
     public String id() {
         return graph.nodeId(number);

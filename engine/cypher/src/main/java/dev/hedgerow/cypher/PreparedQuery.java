@@ -170,7 +170,8 @@ public final class PreparedQuery {
                 environment.clock().deadline(limits.timeout()),
                 limits.maxBytes(),
                 limits.cancellation(),
-                limits.account());
+                limits.account(),
+                limits.spill());
     }
 
     /** A planner hint, and the first few names that the query reads and an open graph lacks. */

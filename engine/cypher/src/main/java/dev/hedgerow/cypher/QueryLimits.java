@@ -10,9 +10,25 @@ import java.time.Duration;
  * @param maxBytes memory for rows and lists that the query keeps, about
  * @param cancellation ends the query when it is requested
  * @param account shares memory and CPU with other queries
+ * @param spill takes the rows of sorts, groups and joins that exceed the memory
  */
 public record QueryLimits(
-        Duration timeout, long maxBytes, Cancellation cancellation, ResourceAccount account) {
+        Duration timeout,
+        long maxBytes,
+        Cancellation cancellation,
+        ResourceAccount account,
+        SpillSpace spill) {
+    /** Limits of a query that cannot spill. */
+    public QueryLimits(
+            Duration timeout, long maxBytes, Cancellation cancellation, ResourceAccount account) {
+        this(timeout, maxBytes, cancellation, account, SpillSpace.NONE);
+    }
+
+    /** The same with these files. */
+    public QueryLimits spillingTo(SpillSpace files) {
+        return new QueryLimits(timeout, maxBytes, cancellation, account, files);
+    }
+
     /** Limits of a query that nothing cancels or competes with. */
     public QueryLimits(Duration timeout, long maxBytes) {
         this(timeout, maxBytes, new Cancellation(), ResourceAccount.UNLIMITED);

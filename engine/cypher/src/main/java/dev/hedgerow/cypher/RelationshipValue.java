@@ -18,6 +18,11 @@ public final class RelationshipValue {
         return number;
     }
 
+    /** What its number refers to. */
+    public EntityReader graph() {
+        return graph;
+    }
+
     /** The text that identifies the relationship in every version of the graph. */
     public String id() {
         return graph.relationshipId(number);

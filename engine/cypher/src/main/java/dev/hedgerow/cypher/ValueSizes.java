@@ -2,7 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.RangeList;
-import dev.hedgerow.kernel.ResourceAccount.PackedList;
+import dev.hedgerow.kernel.FloatList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class ValueSizes {
             case Container container -> REFERENCE + 2 * OBJECT + container.bytes();
             case PathValue path -> REFERENCE + OBJECT + 64L * path.nodes().size();
             case VectorValue vector -> REFERENCE + OBJECT + 4L * vector.dimensions();
-            case PackedList list -> REFERENCE + 2 * OBJECT + list.bytes();
+            case FloatList list -> REFERENCE + 2 * OBJECT + list.bytes();
             case Collection<?> list -> REFERENCE + 2 * OBJECT + elements(list);
             case Map<?, ?> map ->
                     REFERENCE + 2 * OBJECT + elements(map.values()) + (long) ENTRY * map.size();
@@ -45,7 +45,7 @@ public final class ValueSizes {
 
     /** Whether a list has only numbers, and no object for each. */
     public static boolean isPacked(List<?> list) {
-        return list instanceof RangeList || list instanceof PackedList;
+        return list instanceof RangeList || list instanceof FloatList;
     }
 
     private static long elements(Collection<?> list) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.FloatList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,9 @@ public final class VectorValue {
         }
         if (!(value instanceof List<?> list) || list.isEmpty()) {
             return null;
+        }
+        if (list instanceof FloatList floats) {
+            return floats.toFloats();
         }
         var coordinates = new float[list.size()];
         for (int i = 0; i < coordinates.length; i++) {

@@ -14,6 +14,9 @@ public final class TestEngine {
     /** Limits that no correct test reaches. */
     public static final QueryLimits LIMITS = new QueryLimits(Duration.ofMinutes(1), 64L << 20);
 
+    /** The files of the queries that run in its scope. */
+    public static final ScopedValue<SpillSpace> SPILL = ScopedValue.newInstance();
+
     private TestEngine() {}
 
     /** The columns and rows of a result. */
@@ -32,7 +35,7 @@ public final class TestEngine {
             return run(rest.query(), graph, rest.parameters());
         }
         var rows = new ArrayList<List<@Nullable Object>>();
-        query.run(graph, parameters, LIMITS, rows::add);
+        query.run(graph, parameters, LIMITS.spillingTo(SPILL.orElse(SpillSpace.NONE)), rows::add);
         return new Table(query.columns(), rows);
     }
 

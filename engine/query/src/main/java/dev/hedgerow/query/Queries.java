@@ -26,6 +26,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.query.admission.SpillFiles;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.Breakage;
@@ -77,7 +78,8 @@ public final class Queries {
      * What queries may use together.
      *
      * @param bytes memory for graphs
-     * @param files folder for graphs that need more memory; without it, they are refused
+     * @param files folder for graphs and queries that need more memory; without it, they are
+     *     refused
      * @param workingBytes memory for the rows that all queries and imports keep; a token can use
      *     half
      * @param parallel queries that run at the same time
@@ -112,7 +114,11 @@ public final class Queries {
         this.clock = environment.clock();
         this.scheduler =
                 new WorkScheduler(
-                        clock, environment.threads(), settings.parallel(), settings.workingBytes());
+                        clock,
+                        environment.threads(),
+                        settings.parallel(),
+                        settings.workingBytes(),
+                        new SpillFiles(settings.files(), this::epoch));
         this.search =
                 new SearchIndexes(
                         new SearchIndexes.Settings(
@@ -150,6 +156,21 @@ public final class Queries {
                                 .allMatch(this::purge));
     }
 
+    private boolean purge(GraphId graph) {
+        long epoch = epoch(graph);
+        scheduler.spills().purge(graph, epoch);
+        return versions.purge(graph, epoch);
+    }
+
+    private long epoch(GraphId graph) {
+        if (graphs.find(graph).isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        try (GraphView view = graphs.open(graph).view(ViewAddress.MAIN)) {
+            return view.lineage().epoch();
+        }
+    }
+
     private float[] embed(String text, Optional<String> model, ResourceAccount account) {
         return models.require(model).embed(List.of(text), Model.Purpose.QUERY, account).getFirst();
     }
@@ -177,15 +198,6 @@ public final class Queries {
             version.missingVectors().forEach(each -> models.require(each.property().model()));
         }
         return fixed;
-    }
-
-    private boolean purge(GraphId graph) {
-        if (graphs.find(graph).isEmpty()) {
-            return versions.purge(graph, Long.MAX_VALUE);
-        }
-        try (GraphView view = graphs.open(graph).view(ViewAddress.MAIN)) {
-            return versions.purge(graph, view.lineage().epoch());
-        }
     }
 
     public Releases releases() {
@@ -394,19 +406,13 @@ public final class Queries {
         return scheduler.runWithoutSlot(new WorkScheduler.Job(owner), work);
     }
 
-    /**
-     * The load of queries and imports.
-     *
-     * @param bytes the working memory in use
-     * @param share the most working memory of one token
-     * @param waiting for a CPU slot
-     * @param stalled for how long some have waited without any getting a slot
-     */
-    public record Load(long bytes, long share, int waiting, Duration stalled) {}
-
-    public Load load() {
-        return new Load(
-                scheduler.used(), scheduler.share(), scheduler.waiting(), scheduler.stalled());
+    public QueryLoad load() {
+        return new QueryLoad(
+                scheduler.used(),
+                scheduler.spills().bytes(),
+                scheduler.share(),
+                scheduler.waiting(),
+                scheduler.stalled());
     }
 
     /** How many helpers long queries have started on idle CPUs. */

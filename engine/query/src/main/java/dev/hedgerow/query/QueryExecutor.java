@@ -432,7 +432,10 @@ final class QueryExecutor {
                     query.execute(
                             data,
                             call.request().parameters(),
-                            limits(call),
+                            limits(call)
+                                    .spillingTo(
+                                            scheduler.spillSpace(
+                                                    call.account(), call.graph().id(), version)),
                             showsPlan ? _ -> true : rows);
             call.log().used(summary.peakBytes());
             if (showsPlan) {

@@ -3,6 +3,7 @@ package dev.hedgerow.query;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -66,6 +67,13 @@ public final class QueryParameters {
             case BigInteger number -> new BigDecimal(number);
             case BigDecimal number -> number.doubleValue();
             case Float number -> number.doubleValue();
+            case FloatList floats -> floats;
+            case List<?> list
+                    when !list.isEmpty() && list.stream().allMatch(QueryParameters::isFraction) ->
+                    new FloatList(
+                            list.stream()
+                                    .mapToDouble(each -> ((Number) each).doubleValue())
+                                    .toArray());
             case List<?> list -> {
                 var values = new ArrayList<@Nullable Object>(list.size());
                 list.forEach(each -> values.add(value(each)));
@@ -78,6 +86,10 @@ public final class QueryParameters {
             case Map<?, ?> map -> members(map);
             case null, default -> json;
         };
+    }
+
+    private static boolean isFraction(@Nullable Object json) {
+        return json instanceof Double || json instanceof BigDecimal || json instanceof Float;
     }
 
     private Object tagged(String type, @Nullable Object value) {

@@ -1,7 +1,7 @@
 package dev.hedgerow.schema;
 
 import dev.hedgerow.files.JsonTree;
-import dev.hedgerow.kernel.ResourceAccount.PackedList;
+import dev.hedgerow.kernel.FloatList;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -10,16 +10,13 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
-import java.util.AbstractList;
 import java.util.AbstractMap;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.RandomAccess;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -92,62 +89,6 @@ public final class OpenValues {
     }
 
     /**
-     * A list of floats in an array, of 32 bits if that is exact: most such lists are embeddings.
-     * Immutable.
-     */
-    public static final class Floats extends AbstractList<Double>
-            implements RandomAccess, PackedList {
-        private final float[] narrow;
-        private final double[] wide;
-
-        /** Takes over the array. */
-        public Floats(float[] values) {
-            narrow = values;
-            wide = new double[0];
-        }
-
-        /** Takes over the array. */
-        public Floats(double[] values) {
-            boolean fits =
-                    Arrays.stream(values).allMatch(each -> Double.compare((float) each, each) == 0);
-            narrow = new float[fits ? values.length : 0];
-            wide = fits ? new double[0] : values;
-            for (int i = 0; i < narrow.length; i++) {
-                narrow[i] = (float) values[i];
-            }
-        }
-
-        /** A copy of the elements in single precision. */
-        public float[] toFloats() {
-            float[] floats = Arrays.copyOf(narrow, size());
-            for (int i = 0; i < wide.length; i++) {
-                floats[i] = (float) wide[i];
-            }
-            return floats;
-        }
-
-        /** The bytes of each element. */
-        public int width() {
-            return wide.length == 0 ? Float.BYTES : Double.BYTES;
-        }
-
-        @Override
-        public long bytes() {
-            return (long) width() * size();
-        }
-
-        @Override
-        public Double get(int index) {
-            return wide.length == 0 ? narrow[index] : wide[index];
-        }
-
-        @Override
-        public int size() {
-            return narrow.length + wide.length;
-        }
-    }
-
-    /**
      * The value that a property has after it was set to this one. Integers in a list with floats
      * become floats.
      *
@@ -157,12 +98,12 @@ public final class OpenValues {
         if (!(value instanceof List<?> list)) {
             return single(value);
         }
-        if (list instanceof Floats || list.isEmpty()) {
+        if (list instanceof FloatList || list.isEmpty()) {
             return list.isEmpty() ? List.of() : list;
         }
         if (list.stream().allMatch(each -> each instanceof Long || each instanceof Double)
                 && list.stream().anyMatch(Double.class::isInstance)) {
-            return new Floats(
+            return new FloatList(
                     list.stream().mapToDouble(each -> ((Number) each).doubleValue()).toArray());
         }
         for (Object each : list) {

@@ -107,7 +107,7 @@ public final class SpillFile implements AutoCloseable {
         return section;
     }
 
-    /** The records of a section. Nothing can be added afterwards. */
+    /** The records of a section. */
     public Iterator<KeyedBytes> read(Section section) {
         flush();
         return new Records(section);

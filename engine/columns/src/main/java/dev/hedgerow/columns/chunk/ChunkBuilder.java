@@ -2,8 +2,8 @@ package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.Blob;
-import dev.hedgerow.schema.OpenValues;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.Temporal;
 import java.util.Arrays;
@@ -203,7 +203,7 @@ public final class ChunkBuilder {
         return switch (value) {
             case String text -> 56 + text.length();
             case VectorValue vector -> 40 + 4L * vector.dimensions();
-            case OpenValues.Floats floats -> 64 + floats.bytes();
+            case FloatList floats -> 64 + floats.bytes();
             case Blob blob -> 40 + blob.bytes().length;
             case Temporal _, PointValue _ -> 96;
             case Collection<?> list -> 40 + list.stream().mapToLong(each -> 8 + bytes(each)).sum();

@@ -2,7 +2,7 @@ package dev.hedgerow.columns.read;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.search.Documents;
 import dev.hedgerow.search.IndexDefinition;
 import java.util.List;
@@ -57,7 +57,7 @@ public abstract class ColumnDocuments implements Documents {
     public final List<String> texts(long entity, int property) {
         return switch (readers.get(property).get(entity)) {
             case String text -> List.of(text);
-            case List<?> list when !(list instanceof OpenValues.Floats) ->
+            case List<?> list when !(list instanceof FloatList) ->
                     list.stream().filter(String.class::isInstance).map(String.class::cast).toList();
             case null, default -> List.of();
         };
@@ -66,7 +66,7 @@ public abstract class ColumnDocuments implements Documents {
     @Override
     public final float @Nullable [] vector(long entity) {
         Object value = readers.getFirst().get(entity);
-        return value instanceof OpenValues.Floats floats
+        return value instanceof FloatList floats
                 ? floats.toFloats()
                 : VectorValue.coordinates(value);
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.columns.table;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.VectorValue;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
@@ -50,7 +51,7 @@ public final class OpenValueMapper {
      */
     public static Object typed(Object visible) {
         return OpenValues.stored(
-                visible instanceof List<?> list && !(list instanceof OpenValues.Floats)
+                visible instanceof List<?> list && !(list instanceof FloatList)
                         ? list.stream()
                                 .<@Nullable Object>map(each -> each == null ? null : single(each))
                                 .toList()

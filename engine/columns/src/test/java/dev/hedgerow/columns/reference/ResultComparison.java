@@ -5,11 +5,13 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.IdleCpus;
 import dev.hedgerow.cypher.MemoryGraph;
+import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.parser.CypherParser;
@@ -94,7 +96,11 @@ final class ResultComparison {
                             LIMITS.timeout(),
                             LIMITS.maxBytes(),
                             new Cancellation(),
-                            new IdleCpus(2)),
+                            new IdleCpus(2),
+                            // every operator of every second query spills
+                            query.text().length() % 2 == 0
+                                    ? new MemorySpill(MemorySpill.ALWAYS)
+                                    : SpillSpace.NONE),
                     values -> rows.add(text(values, kinds)));
         } catch (HedgerowException e) {
             return List.of("error: " + e.getMessage());

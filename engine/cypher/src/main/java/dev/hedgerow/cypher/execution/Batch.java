@@ -12,6 +12,9 @@ public final class Batch {
     /** Most rows of a batch. */
     public static final int CAPACITY = ValueVector.CAPACITY;
 
+    /** A batch of rows from a spill file ends after so many bytes. */
+    public static final int BYTES_MAX = 1 << 20;
+
     private static final long[] NO_ENTITIES = {};
     private static final @Nullable Object[] NO_VALUES = {};
 

@@ -6,7 +6,7 @@ import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.value.Budget;
-import dev.hedgerow.kernel.ResourceAccount.PackedList;
+import dev.hedgerow.kernel.FloatList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -118,10 +118,10 @@ public final class CountedWriter implements GraphWriter {
         var packed = new LinkedHashMap<String, Object>();
         for (Map.Entry<String, Object> each : properties.entrySet()) {
             if (each.getValue() instanceof List<?> list
-                    && !(list instanceof PackedList)
+                    && !(list instanceof FloatList)
                     && !list.isEmpty()
                     && list.getFirst() instanceof Number
-                    && writer.asStored(list) instanceof PackedList stored) {
+                    && writer.asStored(list) instanceof FloatList stored) {
                 if (packed.isEmpty()) {
                     packed.putAll(properties);
                 }

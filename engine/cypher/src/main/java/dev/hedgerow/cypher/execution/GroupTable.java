@@ -19,6 +19,7 @@ public final class GroupTable {
     private final Reservation batchMemory;
     private final List<KeyColumn> columns = new ArrayList<>();
     private int[] groups = {};
+    private boolean isFull;
 
     /**
      * A grouping key.
@@ -42,6 +43,24 @@ public final class GroupTable {
         memory.clear();
         batchMemory.clear();
         columns.clear();
+        isFull = false;
+    }
+
+    public long bytes() {
+        return memory.bytes();
+    }
+
+    /** Takes no more groups. From now on, a row with new keys has the group -1. */
+    public void setFull() {
+        isFull = true;
+    }
+
+    private int id(ValueIds ids, long value) {
+        return isFull ? ids.find(value) : ids.add(value);
+    }
+
+    private int id(ValueIds ids, @Nullable Object value) {
+        return isFull ? ids.find(value) : ids.add(value);
     }
 
     /** The group of each row. The array is valid until the next call. */
@@ -60,7 +79,8 @@ public final class GroupTable {
                 System.arraycopy(ids, 0, groups, 0, batch.size());
             }
             for (int row = 0; i > 0 && row < batch.size(); row++) {
-                groups[row] = column.pairs.add((long) groups[row] << Integer.SIZE | ids[row]);
+                // with -1 in either half, the pair is negative and unknown
+                groups[row] = id(column.pairs, (long) groups[row] << Integer.SIZE | ids[row]);
             }
         }
         return groups;
@@ -121,7 +141,7 @@ public final class GroupTable {
                 }
                 @Nullable Object[] column = batch.values(key.slot().index());
                 for (int row = 0; row < batch.size(); row++) {
-                    ids[row] = values.add(column[row]);
+                    ids[row] = id(values, column[row]);
                 }
             }
             return ids;
@@ -132,7 +152,7 @@ public final class GroupTable {
                 ids[row] =
                         row > 0 && column[row] == column[row - 1]
                                 ? ids[row - 1]
-                                : values.add(column[row]);
+                                : id(values, column[row]);
             }
         }
 
@@ -142,7 +162,7 @@ public final class GroupTable {
                 return;
             }
             for (int row = 0; row < batch.size(); row++) {
-                ids[row] = values.add(numbers.get(row));
+                ids[row] = id(values, numbers.get(row));
             }
         }
 
@@ -158,7 +178,7 @@ public final class GroupTable {
                 int entry = codes[row] + 1;
                 int id = entry < cached ? idOfCode[entry] - 1 : -1;
                 if (id < 0) {
-                    id = values.add(entry == 0 ? null : texts.text(codes[row]));
+                    id = id(values, entry == 0 ? null : texts.text(codes[row]));
                     if (entry < cached) {
                         idOfCode[entry] = id + 1;
                     }

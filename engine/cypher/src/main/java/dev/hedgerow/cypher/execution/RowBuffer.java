@@ -63,6 +63,10 @@ public final class RowBuffer {
         }
     }
 
+    public long bytes() {
+        return memory.bytes();
+    }
+
     public int size() {
         return size;
     }

@@ -5,8 +5,10 @@ import dev.hedgerow.cypher.ValueSizes;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Some slots, with the operations that copy their values from row to row. */
@@ -29,6 +31,10 @@ public final class SlotSet {
         var all = new LinkedHashSet<>(slots);
         all.addAll(more);
         return new SlotSet(all);
+    }
+
+    public SlotSet plus(SlotSet more) {
+        return plus(more.slots);
     }
 
     /** The slots that also have one of these numbers. */
@@ -130,5 +136,52 @@ public final class SlotSet {
             bytes += ValueSizes.of(batch.values(slot)[row]);
         }
         return bytes;
+    }
+
+    public int size() {
+        return slots.size();
+    }
+
+    /** The place of a slot in the arrays of {@link #toArray}, without their head. */
+    public int indexOf(Slot slot) {
+        return slots.indexOf(slot);
+    }
+
+    /** A row as it is spilled: {@code head} empty columns, then the slots in their order. */
+    public @Nullable Object[] toArray(Batch batch, int row, int head) {
+        @Nullable Object[] array = new Object[head + slots.size()];
+        for (int i = 0; i < slots.size(); i++) {
+            Slot slot = slots.get(i);
+            array[head + i] =
+                    slot.isEntity()
+                            ? (Object) batch.entities(slot.index())[row]
+                            : batch.values(slot.index())[row];
+        }
+        return array;
+    }
+
+    /** The inverse of {@link #toArray}. */
+    public void fromArray(@Nullable Object[] array, int head, Batch batch, int row) {
+        for (int i = 0; i < slots.size(); i++) {
+            Slot slot = slots.get(i);
+            if (slot.isEntity()) {
+                batch.entities(slot.index())[row] = (Long) Objects.requireNonNull(array[head + i]);
+            } else {
+                batch.values(slot.index())[row] = array[head + i];
+            }
+        }
+    }
+
+    /** Fills a batch with spilled rows, and only with few if they are large; null at their end. */
+    public @Nullable Batch fill(Iterator<@Nullable Object[]> rows, int head, Batch out) {
+        int size = 0;
+        for (long bytes = 0;
+                size < out.capacity() && bytes < Batch.BYTES_MAX && rows.hasNext();
+                size++) {
+            fromArray(rows.next(), head, out, size);
+            bytes += bytes(out, size);
+        }
+        out.setSize(size);
+        return size == 0 ? null : out;
     }
 }

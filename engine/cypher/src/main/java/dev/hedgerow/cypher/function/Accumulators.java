@@ -11,7 +11,6 @@ import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.NumberOperations;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
-import dev.hedgerow.cypher.value.ValueIds;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,23 +49,20 @@ public final class Accumulators {
      *
      * @param parameter the second argument of a percentile, else null
      */
-    public static Accumulator create(
-            String name, boolean distinct, @Nullable Object parameter, Reservation memory) {
-        Accumulator accumulator =
-                switch (name) {
-                    case "count" -> new Count();
-                    case "sum" -> new Sum();
-                    case "avg" -> new Average();
-                    case "min" -> new Extreme(-1);
-                    case "max" -> new Extreme(1);
-                    case "collect" -> new Collect(memory);
-                    case "stdev" -> new Deviation(1);
-                    case "stdevp" -> new Deviation(0);
-                    case "percentilecont" -> new Percentile(true, fraction(parameter), memory);
-                    case "percentiledisc" -> new Percentile(false, fraction(parameter), memory);
-                    default -> throw new IllegalArgumentException(name);
-                };
-        return distinct ? new Unique(accumulator, memory) : accumulator;
+    public static Accumulator create(String name, @Nullable Object parameter, Reservation memory) {
+        return switch (name) {
+            case "count" -> new Count();
+            case "sum" -> new Sum();
+            case "avg" -> new Average();
+            case "min" -> new Extreme(-1);
+            case "max" -> new Extreme(1);
+            case "collect" -> new Collect(memory);
+            case "stdev" -> new Deviation(1);
+            case "stdevp" -> new Deviation(0);
+            case "percentilecont" -> new Percentile(true, fraction(parameter), memory);
+            case "percentiledisc" -> new Percentile(false, fraction(parameter), memory);
+            default -> throw new IllegalArgumentException(name);
+        };
     }
 
     /** Whether parts of a group can be aggregated separately. The counts of parts are summed. */
@@ -92,39 +88,6 @@ public final class Accumulators {
         throw CypherError.INVALID_ARGUMENT_TYPE.of(
                 CypherError.Type.TYPE,
                 "%s does not accept %s.".formatted(name, ValueFormat.described(value)));
-    }
-
-    /** Passes each value once. */
-    private static final class Unique implements Accumulator {
-        private final Accumulator accumulator;
-        private final ValueIds seen;
-
-        Unique(Accumulator accumulator, Reservation memory) {
-            this.accumulator = accumulator;
-            this.seen = new ValueIds(memory);
-            memory.reserve(160);
-        }
-
-        @Override
-        public void add(Object value) {
-            int known = seen.size();
-            if (seen.add(value) == known) {
-                accumulator.add(value);
-            }
-        }
-
-        @Override
-        public void add(long value) {
-            int known = seen.size();
-            if (seen.add(value) == known) {
-                accumulator.add(value);
-            }
-        }
-
-        @Override
-        public @Nullable Object result() {
-            return accumulator.result();
-        }
     }
 
     private static final class Count implements Accumulator {

@@ -19,12 +19,15 @@ import dev.hedgerow.cypher.value.ValueIds;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory hash join that keeps the order of its input. The table is built for the first input
- * row, and kept for all runs of a subquery unless the graph can change.
+ * A hash join that keeps the order of its input. Rows beyond its memory are in a {@link
+ * SpilledTable}. The table is built for the first input row, and kept for all runs of a subquery
+ * unless the graph can change.
  *
  * @param build reads nothing of the input row
  * @param keys null for a Cartesian product. Only hashes of the keys are compared, and a key that
@@ -94,6 +97,14 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
         /** Whether the current row matches all rows, in their order. */
         private boolean matchesAll;
 
+        private @Nullable SpilledTable spilled;
+        private boolean isFull;
+
+        /** The spilled matches of the current row, which follow those in memory. */
+        private Iterator<@Nullable Object[]> fromFile = Collections.emptyIterator();
+
+        private Iterator<@Nullable Object[]> laterFromFile = Collections.emptyIterator();
+
         Probe(Operator input, SlotSet carried, Execution execution) {
             super(input, carried, execution);
             this.run = new SubqueryRun(build, execution);
@@ -126,23 +137,39 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
             // also after an error that a filter has deferred
             rows.clear();
             memory.clear();
+            isFull = false;
+            if (spilled != null) {
+                spilled.clear();
+            }
             var table = new ValueIds(memory);
             var idOfRow = new int[16];
             run.open(execution.constants(), 0);
             for (Batch batch = run.next(); batch != null; batch = run.next()) {
                 execution.budget().batch(batch.size());
-                memory.reserve(16L * batch.size());
+
                 for (int row = 0; row < batch.size(); row++) {
                     Object key = keys == null ? (Object) 0L : key(keys.build(), batch, row);
-                    if (key != null) {
+                    if (key != null && isFull && spilled != null) {
+                        @Nullable Object[] array = kept.toArray(batch, row, 1);
+                        array[0] = key instanceof Long ? key : null;
+                        spilled.add(array);
+                    } else if (key != null) {
+                        memory.reserve(16);
                         idOfRow =
                                 rows.size() < idOfRow.length
                                         ? idOfRow
                                         : Arrays.copyOf(idOfRow, 2 * rows.size());
                         idOfRow[rows.size()] = table.add(key);
                         rows.add(batch, row);
+                        if (execution.budget().shouldSpill(rows.bytes() + memory.bytes())) {
+                            isFull = true;
+                            spilled = spilled == null ? new SpilledTable(execution) : spilled;
+                        }
                     }
                 }
+            }
+            if (isFull && spilled != null) {
+                spilled.index();
             }
             first = new int[table.size()];
             Arrays.fill(first, END);
@@ -167,6 +194,12 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
             matchesAll = FAILED.equals(key);
             entry = matchesAll ? 0 : chain(ids.find(key));
             later = matchesAll || key == null ? END : chain(ids.find(FAILED));
+            fromFile = Collections.emptyIterator();
+            laterFromFile = fromFile;
+            if (isFull && spilled != null && key != null) {
+                fromFile = key instanceof Long integer ? spilled.find(integer) : spilled.all();
+                laterFromFile = matchesAll ? laterFromFile : spilled.withoutKey();
+            }
             return true;
         }
 
@@ -184,6 +217,10 @@ public record HashJoin(QueryPlan build, @Nullable Keys keys, List<Slot> results)
                 }
                 kept.copy(rows.batch(entry), RowBuffer.row(entry), out, size++);
                 entry = !matchesAll ? next[entry] : entry + 1 < rows.size() ? entry + 1 : END;
+            }
+            while (size < out.capacity() && (fromFile.hasNext() || laterFromFile.hasNext())) {
+                kept.fromArray(
+                        (fromFile.hasNext() ? fromFile : laterFromFile).next(), 1, out, size++);
             }
             return size;
         }

@@ -1,17 +1,14 @@
 package dev.hedgerow.cypher.operator;
 
 import dev.hedgerow.cypher.ast.Position;
-import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.execution.GroupTable;
 import dev.hedgerow.cypher.execution.Operator;
-import dev.hedgerow.cypher.execution.RowBuffer;
 import dev.hedgerow.cypher.execution.Slot;
 import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
-import dev.hedgerow.cypher.value.Reservation;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hash aggregation (Graefe, "Query Evaluation Techniques for Large Databases", 1993, section 4): a
- * pipeline breaker that keeps all groups in memory.
+ * pipeline breaker. Groups that exceed its memory go through an {@link Overflow}.
  *
  * @param keys without keys, there is one group, also when there are no rows
  * @param weight has the number of rows that each row stands for; null for 1. Only counts use it, so
@@ -32,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 public record Aggregate(
         List<GroupTable.Key> keys, List<Call> calls, @Nullable Slot weight, boolean isPartial)
         implements Step {
-    private static final int PARTIAL_GROUPS_MAX = 1 << 18;
 
     public Aggregate {
         keys = List.copyOf(keys);
@@ -61,14 +57,20 @@ public record Aggregate(
 
     @Override
     public BitSet reads() {
+        BitSet reads = arguments();
+        for (GroupTable.Key key : keys) {
+            reads.or(key.expression() == null ? SlotBits.of(key.slot()) : key.expression().reads());
+        }
+        return reads;
+    }
+
+    /** The slots that the calls read. */
+    BitSet arguments() {
         BitSet reads = weight == null ? new BitSet() : SlotBits.of(weight);
         for (Call call : calls) {
             Stream.of(call.argument(), call.parameter())
                     .filter(Objects::nonNull)
                     .forEach(each -> reads.or(each.reads()));
-        }
-        for (GroupTable.Key key : keys) {
-            reads.or(key.expression() == null ? SlotBits.of(key.slot()) : key.expression().reads());
         }
         return reads;
     }
@@ -104,105 +106,5 @@ public record Aggregate(
     @Override
     public Operator operator(Operator input, SlotSet carried, Execution execution) {
         return new Groups(this, input, execution);
-    }
-
-    private static final class Groups extends Operator {
-        private final Aggregate step;
-        private final Operator input;
-        private final Execution execution;
-        private final SlotSet keys;
-        private final GroupTable table;
-        private final RowBuffer first;
-        private final Reservation memory;
-        private final List<GroupResults> results;
-        private Batch out;
-        private int groups;
-        private int returned;
-        private boolean done;
-
-        Groups(Aggregate step, Operator input, Execution execution) {
-            this.step = step;
-            this.input = input;
-            this.execution = execution;
-            this.keys = new SlotSet(step.keys().stream().map(GroupTable.Key::slot).toList());
-            this.table = new GroupTable(step.keys(), execution);
-            this.first = new RowBuffer(execution, keys);
-            this.out = execution.batch();
-            this.memory = new Reservation(execution.budget());
-            this.results =
-                    step.calls().stream()
-                            .map(each -> new GroupResults(each, execution, memory))
-                            .toList();
-        }
-
-        @Override
-        public void open() {
-            input.open();
-            clear();
-            done = false;
-        }
-
-        private void clear() {
-            table.clear();
-            first.clear();
-            memory.clear();
-            results.forEach(GroupResults::clear);
-            groups = 0;
-            returned = 0;
-        }
-
-        @Override
-        public @Nullable Batch next() {
-            if (returned == groups && !done) {
-                read();
-            }
-            out = execution.next(out);
-            int size = Math.min(out.capacity(), groups - returned);
-            for (int i = 0; i < size && !step.keys().isEmpty(); i++) {
-                keys.copy(first.batch(returned + i), RowBuffer.row(returned + i), out, i);
-            }
-            for (GroupResults each : results) {
-                each.write(returned, size, out, step.isPartial());
-            }
-            returned += size;
-            out.setSize(size);
-            return size == 0 ? null : out;
-        }
-
-        private void read() {
-            if (groups > 0) {
-                clear();
-            }
-            if (step.keys().isEmpty()) {
-                begin(execution.constants(), 0);
-            }
-            for (Batch batch = input.next(); batch != null; batch = input.next()) {
-                execution.budget().batch(batch.size());
-                int[] groupOfRow = table.groups(batch);
-                for (int row = 0; row < batch.size(); row++) {
-                    if (groupOfRow[row] == groups) {
-                        table.materialize(batch, row);
-                        first.add(batch, row);
-                        begin(batch, row);
-                    }
-                }
-                long[] weights =
-                        step.weight() == null ? null : batch.entities(step.weight().index());
-                for (GroupResults each : results) {
-                    each.add(batch, groupOfRow, weights);
-                }
-                if (step.isPartial() && groups >= PARTIAL_GROUPS_MAX) {
-                    return;
-                }
-            }
-            done = true;
-        }
-
-        private void begin(Batch batch, int row) {
-            for (GroupResults each : results) {
-                each.begin(groups, batch, row);
-            }
-            groups++;
-        }
     }
 }

@@ -5,9 +5,11 @@ import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.execution.Overflow;
 import dev.hedgerow.cypher.function.Accumulator;
 import dev.hedgerow.cypher.function.Accumulators;
 import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.cypher.value.ValueIds;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Arrays;
 import java.util.Objects;
@@ -27,6 +29,11 @@ final class GroupResults {
     private long[] counts = NO_COUNTS;
     private Accumulator[] accumulators = NO_ACCUMULATORS;
 
+    /** With {@code DISTINCT}: the groups and values that came after the memory was full. */
+    private @Nullable Overflow overflow;
+
+    private boolean isFull;
+
     GroupResults(Aggregate.Call call, Execution execution, Reservation memory) {
         this.call = call;
         this.execution = execution;
@@ -37,6 +44,70 @@ final class GroupResults {
     void clear() {
         counts = NO_COUNTS;
         accumulators = NO_ACCUMULATORS;
+        isFull = false;
+        if (overflow != null) {
+            overflow.clear();
+        }
+    }
+
+    /** Keeps no more distinct values in memory. */
+    void setFull() {
+        isFull = call.distinct();
+        overflow = isFull && overflow == null ? new Overflow(execution, 2) : overflow;
+    }
+
+    /** Adds what was spilled. Then the results are complete. */
+    void finish() {
+        if (isFull && overflow != null) {
+            overflow.distinct()
+                    .forEachRemaining(row -> {
+                        int group = ((Long) Objects.requireNonNull(row[Overflow.HEAD])).intValue();
+                        add(
+                                Objects.requireNonNull(row[Overflow.HEAD + 1]),
+                                ((Unique) accumulators[group]).accumulator);
+                    });
+            overflow.clear();
+        }
+    }
+
+    /** Passes each value once. */
+    private final class Unique implements Accumulator {
+        private final Accumulator accumulator;
+        private final long group;
+        private final ValueIds seen = new ValueIds(memory);
+
+        Unique(Accumulator accumulator, int group) {
+            this.accumulator = accumulator;
+            this.group = group;
+            memory.reserve(160);
+        }
+
+        @Override
+        public void add(Object value) {
+            int known = seen.size();
+            if (isFull && overflow != null) {
+                if (seen.find(value) < 0) {
+                    overflow.add(new @Nullable Object[] {null, null, group, value});
+                }
+            } else if (seen.add(value) == known) {
+                accumulator.add(value);
+            }
+        }
+
+        @Override
+        public void add(long value) {
+            int known = seen.size();
+            if (isFull) {
+                add((Object) value);
+            } else if (seen.add(value) == known) {
+                accumulator.add(value);
+            }
+        }
+
+        @Override
+        public @Nullable Object result() {
+            return accumulator.result();
+        }
     }
 
     /** Adds the next group, with its first row. */
@@ -57,8 +128,8 @@ final class GroupResults {
                         ? null
                         : call.parameter().evaluator().value(execution, batch, row);
         try {
-            accumulators[group] =
-                    Accumulators.create(call.name(), call.distinct(), parameter, memory);
+            Accumulator plain = Accumulators.create(call.name(), parameter, memory);
+            accumulators[group] = call.distinct() ? new Unique(plain, group) : plain;
         } catch (HedgerowException e) {
             throw CypherError.placed(e, call.position());
         }

@@ -2,8 +2,10 @@ package dev.hedgerow.cypher.operator;
 
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.RowBuffer;
+import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Comparisons;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,28 @@ final class RowOrder {
             }
         }
         return 0;
+    }
+
+    /** The same order for rows from {@link SlotSet#toArray}. */
+    Comparator<@Nullable Object[]> ofArrays(SlotSet slots) {
+        int[] columns = keys.stream().mapToInt(key -> slots.indexOf(key.slot())).toArray();
+        return (left, right) -> {
+            for (int i = 0; i < columns.length; i++) {
+                Object first = left[columns[i]];
+                Object second = right[columns[i]];
+                budget.visit(first);
+                int compared =
+                        keys.get(i).slot().isEntity()
+                                        && first instanceof Long a
+                                        && second instanceof Long b
+                                ? Long.compareUnsigned(a, b)
+                                : Comparisons.order(first, second);
+                if (compared != 0) {
+                    return keys.get(i).descending() ? -compared : compared;
+                }
+            }
+            return 0;
+        };
     }
 
     /** The numbers of all rows in their order. */

@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.operator;
 import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.execution.ExternalSort;
 import dev.hedgerow.cypher.execution.Operator;
 import dev.hedgerow.cypher.execution.RowBuffer;
 import dev.hedgerow.cypher.execution.Slot;
@@ -12,11 +13,13 @@ import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.value.Comparisons;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stable in-memory sort, which becomes a top-k under a {@code LIMIT}.
+ * A stable sort, which becomes a top-k under a {@code LIMIT}. Beyond its memory, it writes sorted
+ * runs and merges them.
  *
  * @param skip rows that a following {@code SKIP} drops
  * @param limit rows that a following {@code LIMIT} keeps; then others are forgotten early
@@ -70,6 +73,9 @@ public record Sort(
         private int[] order = {};
         private int returned;
         private boolean sorted;
+        private @Nullable ExternalSort runs;
+        private @Nullable Iterator<@Nullable Object[]> merged;
+        private boolean hasRuns;
 
         /** Later rows have to come before this one; negative while there are few rows. */
         private int last = -1;
@@ -93,6 +99,11 @@ public record Sort(
             order = new int[0];
             returned = 0;
             sorted = false;
+            merged = null;
+            hasRuns = false;
+            if (runs != null) {
+                runs.clear();
+            }
         }
 
         @Override
@@ -102,6 +113,9 @@ public record Sort(
                 read();
             }
             out = execution.next(out);
+            if (merged != null) {
+                return kept.fill(merged, 0, out);
+            }
             int size = Math.min(out.capacity(), order.length - returned);
             for (int i = 0; i < size; i++) {
                 int number = order[returned++];
@@ -122,6 +136,9 @@ public record Sort(
                             || comparator.compare(batch, row, rows.batch(last), RowBuffer.row(last))
                                     < 0) {
                         rows.add(batch, row);
+                        if (execution.budget().shouldSpill(rows.bytes())) {
+                            spill(most);
+                        }
                     }
                 }
                 if (rows.size() > PRUNED_MIN && rows.size() / 2 > most) {
@@ -134,7 +151,26 @@ public record Sort(
                     break;
                 }
             }
-            order = sorted(most);
+            if (hasRuns) {
+                merged = spill(most).sorted();
+            } else {
+                order = sorted(most);
+            }
+        }
+
+        private ExternalSort spill(long most) {
+            runs = runs == null ? new ExternalSort(execution, comparator.ofArrays(kept)) : runs;
+            if (!hasRuns) {
+                execution.remark(step, "spilled");
+            }
+            hasRuns = true;
+            runs.addRun(
+                    Arrays.stream(sorted(most))
+                            .mapToObj(number ->
+                                    kept.toArray(rows.batch(number), RowBuffer.row(number), 0)));
+            rows.clear();
+            last = -1;
+            return runs;
         }
 
         /** Whether a batch of presorted rows ends after the ties of the last wanted row. */

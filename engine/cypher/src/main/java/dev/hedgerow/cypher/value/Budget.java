@@ -2,6 +2,7 @@ package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.Clock;
@@ -31,6 +32,8 @@ public final class Budget {
     private final long bytesMax;
     private final Cancellation cancellation;
     private final ResourceAccount account;
+    private final SpillSpace spill;
+    private final long spillThreshold;
 
     /**
      * The most that the query has needed at a time. Its account keeps this until the query ends.
@@ -51,6 +54,18 @@ public final class Budget {
             long bytesMax,
             Cancellation cancellation,
             ResourceAccount account) {
+        this(clock, deadline, bytesMax, cancellation, account, SpillSpace.NONE);
+    }
+
+    public Budget(
+            Clock clock,
+            Deadline deadline,
+            long bytesMax,
+            Cancellation cancellation,
+            ResourceAccount account,
+            SpillSpace spill) {
+        this.spill = spill;
+        this.spillThreshold = spill.threshold();
         this.account = account;
         this.clock = clock;
         this.deadline = deadline;
@@ -98,6 +113,18 @@ public final class Budget {
                 return account.offCpu(work);
             }
         };
+    }
+
+    public SpillSpace spillSpace() {
+        return spill;
+    }
+
+    /**
+     * Whether an operator that holds so many bytes should move rows to disk. One with little memory
+     * would write only tiny runs.
+     */
+    public boolean shouldSpill(long own) {
+        return bytes > spillThreshold && own > spillThreshold / 8;
     }
 
     public ResourceAccount account() {
@@ -170,7 +197,7 @@ public final class Budget {
         if (bytes > bytesMax) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The query needs more than %,d MiB for sorting, grouping and lists. Read less data."
+                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time."
                             .formatted(bytesMax >> 20),
                     Map.of("bytes", bytesMax));
         }

@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.value;
 
 import dev.hedgerow.cypher.CypherError;
-import dev.hedgerow.kernel.ResourceAccount.PackedList;
+import dev.hedgerow.kernel.FloatList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public sealed interface Container permits ListValue, MapValue {
      * containers, because their sizes are only estimated from a sample.
      */
     static @Nullable Object element(@Nullable Object value, Budget budget) {
-        if (value instanceof Container || value instanceof PackedList) {
+        if (value instanceof Container || value instanceof FloatList) {
             return value;
         }
         if (value instanceof Map<?, ?> map) {

@@ -23,6 +23,10 @@ public final class Reservation {
         budget.reserve(more);
     }
 
+    public long bytes() {
+        return bytes;
+    }
+
     /** Returns all memory. */
     public void clear() {
         budget.release(bytes);

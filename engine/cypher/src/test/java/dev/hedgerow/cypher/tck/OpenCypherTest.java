@@ -2,6 +2,9 @@ package dev.hedgerow.cypher.tck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.cypher.MemorySpill;
+import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.harness.LongTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +20,17 @@ import org.junit.jupiter.api.Test;
  */
 class OpenCypherTest {
     private static final int SCENARIOS = 3_897;
+
+    @Test
+    @LongTier
+    void scenariosPassWhenEveryOperatorSpills() throws IOException {
+        var _ =
+                ScopedValue.where(TestEngine.SPILL, new MemorySpill(MemorySpill.ALWAYS))
+                        .call(() -> {
+                            scenariosPassExceptForTheListedOnes();
+                            return true;
+                        });
+    }
 
     @Test
     void scenariosPassExceptForTheListedOnes() throws IOException {

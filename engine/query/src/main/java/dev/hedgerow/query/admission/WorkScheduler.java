@@ -1,7 +1,10 @@
 package dev.hedgerow.query.admission;
 
+import dev.hedgerow.columns.GraphVersion;
+import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
@@ -31,11 +34,13 @@ public final class WorkScheduler {
     private final LongAdder helpers = new LongAdder();
     private final QuerySlots slots;
     private final MemoryPool pool;
+    private final SpillFiles spills;
 
     /**
      * @param bytes the working memory of all owners together
      */
-    public WorkScheduler(Clock clock, Threads threads, int slots, long bytes) {
+    public WorkScheduler(Clock clock, Threads threads, int slots, long bytes, SpillFiles spills) {
+        this.spills = spills;
         this.clock = clock;
         this.threads = threads;
         this.slots = new QuerySlots(clock, slots);
@@ -117,6 +122,18 @@ public final class WorkScheduler {
         try (account) {
             return work.apply(account);
         }
+    }
+
+    public SpillFiles spills() {
+        return spills;
+    }
+
+    /**
+     * The files of a query. It spills at half of its memory, because tables grow by doubling and
+     * lists need the rest.
+     */
+    public SpillSpace spillSpace(ResourceAccount account, GraphId graph, GraphVersion version) {
+        return spills.of(account.owner(), graph, version.epoch(), share() / 2);
     }
 
     /** The most bytes of one owner. */

@@ -11,6 +11,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -25,7 +26,12 @@ class WorkSchedulerTest {
 
     private final Clock clock = Environment.system().clock();
     private final WorkScheduler scheduler =
-            new WorkScheduler(clock, Environment.system().threads(), 1, 64 * MIB);
+            new WorkScheduler(
+                    clock,
+                    Environment.system().threads(),
+                    1,
+                    64 * MIB,
+                    new SpillFiles(Optional.empty(), _ -> 0));
 
     private Deadline minute() {
         return clock.deadline(Duration.ofMinutes(1));
@@ -119,7 +125,13 @@ class WorkSchedulerTest {
 
     @Test
     void onlyLongWorkGetsAHelperAndOnlyOnAnIdleCpu() {
-        var two = new WorkScheduler(clock, Environment.system().threads(), 2, 64 * MIB);
+        var two =
+                new WorkScheduler(
+                        clock,
+                        Environment.system().threads(),
+                        2,
+                        64 * MIB,
+                        new SpillFiles(Optional.empty(), _ -> 0));
         var release = new CompletableFuture<Boolean>();
         Consumer<ResourceAccount> helper =
                 own -> {

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.OpenValues;
@@ -62,7 +63,7 @@ final class OpenCodec {
     private static Object element(Object value) {
         return switch (value) {
             case String _, Long _, Double _, Boolean _ -> value;
-            case OpenValues.Floats floats -> packed(floats);
+            case FloatList floats -> packed(floats);
             case List<?> list ->
                     Tuple.of(LIST, Tuple.ofAll(list.stream().map(OpenCodec::element).toList()));
             case LocalDate date -> Tuple.of(DATE, date.toEpochDay());
@@ -93,17 +94,10 @@ final class OpenCodec {
         };
     }
 
-    private static Tuple packed(OpenValues.Floats floats) {
-        boolean isNarrow = floats.width() == Float.BYTES;
-        var bytes = ByteBuffer.allocate(floats.width() * floats.size());
-        for (double each : floats) {
-            if (isNarrow) {
-                bytes.putFloat((float) each);
-            } else {
-                bytes.putDouble(each);
-            }
-        }
-        return Tuple.of(isNarrow ? FLOATS : DOUBLES, bytes.array());
+    private static Tuple packed(FloatList floats) {
+        var bytes = ByteBuffer.allocate((int) floats.bytes());
+        floats.writeTo(bytes);
+        return Tuple.of(floats.width() == Float.BYTES ? FLOATS : DOUBLES, bytes.array());
     }
 
     private static Object value(@Nullable Object element) {
@@ -112,12 +106,8 @@ final class OpenCodec {
         }
         return switch ((int) tagged.number(0)) {
             case LIST -> tagged.tuple(1).elements().stream().map(OpenCodec::value).toList();
-            case FLOATS -> new OpenValues.Floats(TupleConverter.floats(tagged.bytes(1)));
-            case DOUBLES -> {
-                var values = new double[tagged.bytes(1).length / Double.BYTES];
-                ByteBuffer.wrap(tagged.bytes(1)).asDoubleBuffer().get(values);
-                yield new OpenValues.Floats(values);
-            }
+            case FLOATS -> FloatList.of(ByteBuffer.wrap(tagged.bytes(1)), Float.BYTES);
+            case DOUBLES -> FloatList.of(ByteBuffer.wrap(tagged.bytes(1)), Double.BYTES);
             case DATE -> LocalDate.ofEpochDay(tagged.number(1));
             case LOCAL_TIME -> LocalTime.ofNanoOfDay(tagged.number(1));
             case TIME ->

@@ -1,6 +1,7 @@
 package dev.hedgerow.schema.value;
 
 import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
@@ -69,7 +70,7 @@ public final class TaggedJson {
                                     safe));
             case Blob(byte[] bytes) -> Map.of("$bytes", Base64.getEncoder().encodeToString(bytes));
             case Vector(float[] components) ->
-                    Map.of("$vector", write(new OpenValues.Floats(components), safe));
+                    Map.of("$vector", write(new FloatList(components), safe));
             default -> value;
         };
     }

@@ -3,6 +3,7 @@ package dev.hedgerow.bolt.packstream;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Blob;
 import java.nio.BufferUnderflowException;
@@ -112,7 +113,7 @@ public final class PackStreamReader {
             case Markers.INTEGER + 3 -> in.getLong();
             case Markers.BYTES, Markers.BYTES + 1, Markers.BYTES + 2 -> bytes(size(marker));
             case Markers.STRING, Markers.STRING + 1, Markers.STRING + 2 -> string(size(marker));
-            case Markers.LIST, Markers.LIST + 1, Markers.LIST + 2 -> list(size(marker), depth);
+            case Markers.LIST, Markers.LIST + 1, Markers.LIST + 2 -> longList(size(marker), depth);
             case Markers.MAP, Markers.MAP + 1, Markers.MAP + 2 -> map(size(marker), depth);
             default -> throw invalid("0x%02X is not a marker".formatted(marker));
         };
@@ -153,6 +154,25 @@ public final class PackStreamReader {
             throw invalid("a string is not UTF-8");
         }
         return text;
+    }
+
+    /** Packed if all elements are floats, each of which has a marker and eight bytes. */
+    private List<?> longList(int size, int depth) {
+        int stride = 1 + Double.BYTES;
+        boolean areFloats = size > 0 && size <= in.remaining() / stride;
+        for (int i = 0; i < size && areFloats; i++) {
+            areFloats = (in.get(in.position() + i * stride) & 0xFF) == Markers.FLOAT;
+        }
+        if (!areFloats) {
+            return list(size, depth);
+        }
+        memory.accept(2L * OBJECT_BYTES + (long) Double.BYTES * size);
+        var values = new double[size];
+        for (int i = 0; i < size; i++) {
+            values[i] = in.getDouble(in.position() + i * stride + 1);
+        }
+        in.position(in.position() + size * stride);
+        return new FloatList(values);
     }
 
     private List<@Nullable Object> list(int size, int depth) {

@@ -117,6 +117,11 @@ final class NodeMeters implements AutoCloseable {
                 .baseUnit("bytes")
                 .strongReference(true)
                 .register(meters);
+        Gauge.builder("hedgerow.spill", () -> queries.load().spilled())
+                .description("Bytes that queries hold in temporary files")
+                .baseUnit("bytes")
+                .strongReference(true)
+                .register(meters);
         Gauge.builder("hedgerow.queries.waiting", () -> queries.load().waiting())
                 .description("Queries and imports that wait for a CPU")
                 .strongReference(true)

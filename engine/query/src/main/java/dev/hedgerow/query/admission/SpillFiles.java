@@ -1,0 +1,207 @@
+package dev.hedgerow.query.admission;
+
+import dev.hedgerow.cypher.SpillSpace;
+import dev.hedgerow.disk.KeyedBytes;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.SpillFile;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/**
+ * The spill files of all queries. They have no names, so they end with their process. Thread-safe.
+ *
+ * <p>Of the disk space that is free without them, all together get half, so that commits go on, and
+ * one token a quarter.
+ */
+public final class SpillFiles {
+    private static final long STEP_BYTES = 1 << 20;
+    private static final byte[] NO_KEY = {};
+
+    private final Optional<Path> folder;
+    private final ToLongFunction<GraphId> epochs;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Set<OpenFile> files = new HashSet<>();
+
+    /**
+     * @param folder without one, queries cannot spill
+     * @param epochs the current erasure epoch of a graph
+     */
+    public SpillFiles(Optional<Path> folder, ToLongFunction<GraphId> epochs) {
+        this.folder = folder;
+        this.epochs = epochs;
+    }
+
+    /**
+     * The space of a query.
+     *
+     * @param owner the token that it counts against
+     * @param epoch the erasure epoch of the version that it reads
+     */
+    public SpillSpace of(String owner, GraphId graph, long epoch, long threshold) {
+        return folder.isEmpty() ? SpillSpace.NONE : new Space(this, owner, graph, epoch, threshold);
+    }
+
+    private record Space(SpillFiles all, String owner, GraphId graph, long epoch, long threshold)
+            implements SpillSpace {
+        @Override
+        public RunFile create() {
+            return all.create(this);
+        }
+    }
+
+    private OpenFile create(Space space) {
+        OpenFile file;
+        try {
+            Path real = Files.createDirectories(folder.orElseThrow());
+            file = new OpenFile(space, Files.getFileStore(real), new SpillFile(real));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(
+                    e, "The query needs a temporary file, and could not create it");
+        }
+        var _ = locked(() -> files.add(file));
+        try {
+            // an erasure either finds the file, or has advanced the epoch before
+            if (epochs.applyAsLong(space.graph()) > space.epoch()) {
+                throw erased();
+            }
+            return file;
+        } catch (RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    private static HedgerowException erased() {
+        return HedgerowException.of(
+                Failure.CANCELLED,
+                "The query was cancelled, because its temporary files could hold data that was erased meanwhile. Run it again.");
+    }
+
+    /** Deletes the files with rows of a graph from before an erasure epoch. Their queries fail. */
+    public void purge(GraphId graph, long epoch) {
+        for (OpenFile file : locked(() -> List.copyOf(files))) {
+            if (file.space.graph().equals(graph) && file.space.epoch() < epoch) {
+                file.close();
+            }
+        }
+    }
+
+    /** The bytes of all files, about. */
+    public long bytes() {
+        return bytes(_ -> true);
+    }
+
+    private long bytes(Predicate<String> owners) {
+        return locked(() ->
+                files.stream()
+                        .filter(file -> owners.test(file.space.owner()))
+                        .mapToLong(file -> file.charged)
+                        .sum());
+    }
+
+    private <T> T locked(Supplier<T> work) {
+        lock.lock();
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private final class OpenFile implements SpillSpace.RunFile {
+        private final Space space;
+        private final FileStore disk;
+        private final SpillFile file;
+        private long written;
+        private volatile long charged;
+        private volatile boolean isClosed;
+
+        OpenFile(Space space, FileStore disk, SpillFile file) {
+            this.space = space;
+            this.disk = disk;
+            this.file = file;
+        }
+
+        @Override
+        public void add(byte[] record) {
+            written += 2 * Integer.BYTES + record.length;
+            if (written > charged) {
+                charge();
+            }
+            var _ =
+                    guarded(() -> {
+                        file.add(NO_KEY, record);
+                        return true;
+                    });
+        }
+
+        private void charge() {
+            long free;
+            try {
+                free = disk.getUsableSpace() + bytes();
+            } catch (IOException e) {
+                throw HedgerowException.ofFile(e, "The free space for temporary files is unknown");
+            }
+            charged = Math.ceilDiv(written, STEP_BYTES) * STEP_BYTES;
+            if (bytes(space.owner()::equals) > free / 4) {
+                throw HedgerowException.of(
+                        Failure.LIMIT_EXCEEDED,
+                        "The queries of this token need more than %,d MiB of temporary files for sorting, grouping and joins, a quarter of the free disk. Read less data."
+                                .formatted(free / 4 >> 20));
+            }
+            if (bytes() > free / 2) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "Other queries hold the disk space for temporary files: try again when they have ended, or cancel them");
+            }
+        }
+
+        @Override
+        public Iterable<byte[]> endRun() {
+            SpillFile.Section section = file.endSection();
+            return () ->
+                    new Iterator<>() {
+                        private final Iterator<KeyedBytes> records =
+                                guarded(() -> file.read(section));
+
+                        @Override
+                        public boolean hasNext() {
+                            return records.hasNext();
+                        }
+
+                        @Override
+                        public byte[] next() {
+                            return guarded(records::next).value();
+                        }
+                    };
+        }
+
+        private <T> T guarded(Supplier<T> access) {
+            try {
+                return access.get();
+            } catch (HedgerowException e) {
+                throw isClosed ? erased() : e;
+            }
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+            var _ = locked(() -> files.remove(this));
+            file.close();
+        }
+    }
+}
