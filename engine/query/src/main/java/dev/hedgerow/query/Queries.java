@@ -112,13 +112,10 @@ public final class Queries {
         this.graphs = graphs;
         this.operations = operations;
         this.clock = environment.clock();
+        var spills = new SpillFiles(settings.files(), this::epoch);
         this.scheduler =
                 new WorkScheduler(
-                        clock,
-                        environment.threads(),
-                        settings.parallel(),
-                        settings.workingBytes(),
-                        new SpillFiles(settings.files(), this::epoch));
+                        environment, settings.parallel(), settings.workingBytes(), spills);
         this.search =
                 new SearchIndexes(
                         new SearchIndexes.Settings(
@@ -407,12 +404,7 @@ public final class Queries {
     }
 
     public QueryLoad load() {
-        return new QueryLoad(
-                scheduler.used(),
-                scheduler.spills().bytes(),
-                scheduler.share(),
-                scheduler.waiting(),
-                scheduler.stalled());
+        return scheduler.load();
     }
 
     /** How many helpers long queries have started on idle CPUs. */

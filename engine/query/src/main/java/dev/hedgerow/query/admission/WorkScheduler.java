@@ -4,10 +4,12 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
+import dev.hedgerow.query.QueryLoad;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -39,10 +41,10 @@ public final class WorkScheduler {
     /**
      * @param bytes the working memory of all owners together
      */
-    public WorkScheduler(Clock clock, Threads threads, int slots, long bytes, SpillFiles spills) {
+    public WorkScheduler(Environment environment, int slots, long bytes, SpillFiles spills) {
         this.spills = spills;
-        this.clock = clock;
-        this.threads = threads;
+        this.clock = environment.clock();
+        this.threads = environment.threads();
         this.slots = new QuerySlots(clock, slots);
         this.pool = new MemoryPool(bytes);
     }
@@ -144,6 +146,10 @@ public final class WorkScheduler {
     /** Lowers {@link #share} while the supplier returns more than 0. */
     public void cap(LongSupplier bytes) {
         pool.cap(bytes);
+    }
+
+    public QueryLoad load() {
+        return new QueryLoad(used(), spills.bytes(), share(), waiting(), stalled());
     }
 
     /** The bytes of working memory in use. */

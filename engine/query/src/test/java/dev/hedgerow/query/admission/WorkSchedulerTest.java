@@ -27,8 +27,8 @@ class WorkSchedulerTest {
     private final Clock clock = Environment.system().clock();
     private final WorkScheduler scheduler =
             new WorkScheduler(
-                    clock,
-                    Environment.system().threads(),
+                    new Environment(
+                            clock, Environment.system().threads(), Environment.system().random()),
                     1,
                     64 * MIB,
                     new SpillFiles(Optional.empty(), _ -> 0));
@@ -127,8 +127,10 @@ class WorkSchedulerTest {
     void onlyLongWorkGetsAHelperAndOnlyOnAnIdleCpu() {
         var two =
                 new WorkScheduler(
-                        clock,
-                        Environment.system().threads(),
+                        new Environment(
+                                clock,
+                                Environment.system().threads(),
+                                Environment.system().random()),
                         2,
                         64 * MIB,
                         new SpillFiles(Optional.empty(), _ -> 0));
