@@ -138,6 +138,8 @@ def _proxy(node: Node, refusal: bytes = b"") -> Iterator[tuple[str, list[bytes]]
                     request += client.recv(1 << 16)
                 server.sendall(request)
                 response = server.recv(1 << 16)
+                while b": chunked" in response and not response.endswith(b"0\r\n\r\n"):
+                    response += server.recv(1 << 16)
                 if request.startswith(b"POST"):
                     writes.append(request)
                     if len(writes) == 1:

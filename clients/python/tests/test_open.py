@@ -106,6 +106,8 @@ sys.stdin.read()
 
 def test_node_survives_signals_to_its_starter_and_ends_with_the_last_holder(tmp_path: Path) -> None:
     code = """
+import signal
+signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inherits SIG_IGN
 try:
     print("open")
     sys.stdin.read()

@@ -407,11 +407,12 @@ public final class GraphVersions {
     }
 
     private void underLock(Runnable work) {
-        var _ =
-                locked(() -> {
-                    work.run();
-                    return true;
-                });
+        lock.lock();
+        try {
+            work.run();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -439,17 +440,8 @@ public final class GraphVersions {
         return locked(cache::bytes) + search.bytes();
     }
 
-    /**
-     * How the versions came about, since the start of the process.
-     *
-     * @param cached versions in memory now
-     * @param scanned versions for which the whole graph was read from the store
-     * @param derived versions for which only changed rows were read
-     */
-    public record Statistics(int cached, long scanned, long derived) {}
-
-    public Statistics statistics() {
-        return new Statistics(locked(cache::size), scans.sum(), derivations.sum());
+    public VersionStatistics statistics() {
+        return new VersionStatistics(locked(cache::size), scans.sum(), derivations.sum());
     }
 
     /** Deletes the files of graphs that were deleted while the process did not run. */
@@ -487,6 +479,11 @@ public final class GraphVersions {
                                                         && task.getValue() < epoch));
         boolean isPurged = search.purge(graph.value(), epoch);
         return reader.delete(graph) && isIdle && isPurged;
+    }
+
+    /** Waits for a checkpoint that is being written, and writes no more. */
+    public void endCheckpoints() {
+        reader.close();
     }
 
     private void evict(GraphId graph, Predicate<GraphVersion> condition) {

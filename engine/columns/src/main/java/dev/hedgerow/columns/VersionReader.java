@@ -23,9 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,15 +59,12 @@ final class VersionReader {
     private final SearchIndexes search;
     private final @Nullable Files files;
 
-    /** The graph of each version that a background thread is going to write. */
-    private final Queue<GraphId> saving = new ConcurrentLinkedQueue<>();
-
     /** What versions in files need. */
     private record Files(
             SnapshotFolder folder,
             ChunkCache cache,
             Environment environment,
-            ReentrantLock writes) {}
+            Checkpoints checkpoints) {}
 
     VersionReader(long budget, SearchIndexes search) {
         this.search = search;
@@ -82,9 +76,13 @@ final class VersionReader {
         this.search = search;
         this.budget = budget;
         var cache = new ChunkCache(budget);
+        var snapshots = new SnapshotFolder(folder, cache);
         this.files =
                 new Files(
-                        new SnapshotFolder(folder, cache), cache, environment, new ReentrantLock());
+                        snapshots,
+                        cache,
+                        environment,
+                        new Checkpoints(snapshots, environment.threads()));
     }
 
     /**
@@ -120,6 +118,15 @@ final class VersionReader {
      */
     GraphVersion changed(
             Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
+        GraphVersion version = resized(graph, base, lineage, tables, changes);
+        if (files != null) {
+            files.checkpoints().changed(graph, version, changes);
+        }
+        return version;
+    }
+
+    private GraphVersion resized(
+            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
         ChunkFile file = base.file();
         long added = changes * (file == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
         var size = new GraphVersion.Size(base.size().counted(), base.size().added() + added);
@@ -144,7 +151,7 @@ final class VersionReader {
 
     /** A version of the same commit, with tables that need so many more bytes. */
     GraphVersion grown(Graph graph, GraphVersion base, Tables tables, long bytes) {
-        return changed(graph, base, base.lineage(), tables, bytes / CHANGE_BYTES);
+        return resized(graph, base, base.lineage(), tables, bytes / CHANGE_BYTES);
     }
 
     private GraphVersion counted(
@@ -217,23 +224,11 @@ final class VersionReader {
         if (chunks.file() != null) {
             return inFile(graph, lineage, tables, chunks.file());
         }
+        GraphVersion version = version(graph, lineage, tables, null);
         if (target.environment().clock().nanos() - begun > SLOW_NANOS) {
-
-            saving.add(graph.id());
-            var _ =
-                    target.environment()
-                            .threads()
-                            .start(
-                                    "snapshot",
-                                    () -> {
-                                        try {
-                                            save(target, graph, lineage, tables);
-                                        } finally {
-                                            saving.remove(graph.id());
-                                        }
-                                    });
+            target.checkpoints().start(graph, version);
         }
-        return version(graph, lineage, tables, null);
+        return version;
     }
 
     private void refuseAbove(Graph graph, long needed) {
@@ -261,23 +256,6 @@ final class VersionReader {
         return version(graph, lineage, stored, file);
     }
 
-    /** One file is written at a time. Without it, the next start is only slower. */
-    private static void save(Files target, Graph graph, Commit.Lineage lineage, Tables tables) {
-        target.writes().lock();
-        try {
-            ChunkFile file = target.folder().create(graph.id());
-            target.folder()
-                    .save(
-                            graph,
-                            lineage.tip().name(),
-                            new Snapshot(lineage.commit(), lineage.epoch(), tables.in(file), file));
-        } catch (HedgerowException e) {
-            LOG.log(Level.WARNING, "A graph was not written to a file for the next start", e);
-        } finally {
-            target.writes().unlock();
-        }
-    }
-
     /** Bounds the memory for chunks of files. */
     void keepChunks(long bytes) {
         if (files != null) {
@@ -297,8 +275,14 @@ final class VersionReader {
 
     /** Returns whether the files are gone, and none is being written in the background. */
     boolean delete(GraphId graph) {
-        boolean isIdle = !saving.contains(graph);
+        boolean isIdle = files == null || files.checkpoints().forget(graph);
         return (files == null || files.folder().delete(graph)) && isIdle;
+    }
+
+    void close() {
+        if (files != null) {
+            files.checkpoints().close();
+        }
     }
 
     void deleteAllBut(Predicate<GraphId> existing) {

@@ -28,7 +28,7 @@ class SpillTest {
     @TempDir Path folder;
     private Database db;
     private Session shop;
-    private String ann;
+    private String ann = "";
 
     @BeforeEach
     void open() {

@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.ObservedSchema;
 import dev.hedgerow.columns.SchemaValues;
+import dev.hedgerow.columns.VersionStatistics;
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -199,6 +200,11 @@ public final class Queries {
 
     public Releases releases() {
         return releases;
+    }
+
+    /** Waits for a checkpoint that is being written, and writes no more. */
+    public void endCheckpoints() {
+        versions.endCheckpoints();
     }
 
     /** The full-text and vector indexes. The node closes them. */
@@ -457,7 +463,7 @@ public final class Queries {
     }
 
     /** How many versions are cached, and how they came about. */
-    public GraphVersions.Statistics versionStatistics() {
+    public VersionStatistics versionStatistics() {
         return versions.statistics();
     }
 

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.Ids;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -31,7 +32,7 @@ import tools.jackson.databind.JsonNode;
  * server's {@code Holds} describes the protocol. Not thread-safe.
  */
 public final class Hold implements AutoCloseable {
-    private static final String LOOPBACK = "127.0.0.1";
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final int ANSWER_MILLIS = 10_000;
     private static final int EXIT_MILLIS = 60_000;
 

@@ -70,11 +70,7 @@ public final class ExternalSort {
     public void addRun(Stream<@Nullable Object[]> rows) {
         runs.add(
                 file.write(
-                        rows.map(
-                                        row -> {
-                                            largestRow = Math.max(largestRow, bytes(row));
-                                            return row;
-                                        })
+                        rows.peek(row -> largestRow = Math.max(largestRow, bytes(row)))
                                 .iterator()));
     }
 

@@ -92,6 +92,7 @@ final class RowCodec {
     }
 
     /** Begins a value, with room for 32 bytes and so many more. */
+    @SuppressWarnings("EnumOrdinal") // a file ends with its process
     private ByteBuffer begin(Tag tag, long more) {
         memory.budget().step(1 + (more >>> 8));
         long needed = out.position() + 1 + 32 + more;
@@ -147,8 +148,8 @@ final class RowCodec {
                             .putInt(time.getOffset().getTotalSeconds());
             case LocalDateTime time ->
                     begin(Tag.LOCAL_DATETIME)
-                            .putLong(time.toEpochSecond(ZoneOffset.UTC))
-                            .putInt(time.getNano());
+                            .putLong(time.toLocalDate().toEpochDay())
+                            .putLong(time.toLocalTime().toNanoOfDay());
             case ZonedDateTime time -> {
                 begin(Tag.DATETIME).putLong(time.toEpochSecond()).putInt(time.getNano());
                 write(time.getZone().getId());
@@ -240,7 +241,7 @@ final class RowCodec {
                     LocalTime.ofNanoOfDay(in.getLong())
                             .atOffset(ZoneOffset.ofTotalSeconds(in.getInt()));
             case LOCAL_DATETIME ->
-                    LocalDateTime.ofEpochSecond(in.getLong(), in.getInt(), ZoneOffset.UTC);
+                    LocalDate.ofEpochDay(in.getLong()).atTime(LocalTime.ofNanoOfDay(in.getLong()));
             case DATETIME ->
                     Instant.ofEpochSecond(in.getLong(), in.getInt())
                             .atZone(ZoneId.of(String.valueOf(read(in))));

@@ -27,13 +27,17 @@ class OpenCypherTest {
         var _ =
                 ScopedValue.where(TestEngine.SPILL, new MemorySpill(MemorySpill.ALWAYS))
                         .call(() -> {
-                            scenariosPassExceptForTheListedOnes();
+                            checkScenarios();
                             return true;
                         });
     }
 
     @Test
     void scenariosPassExceptForTheListedOnes() throws IOException {
+        checkScenarios();
+    }
+
+    private static void checkScenarios() throws IOException {
         TestSuite suite = TestSuite.read();
         List<Scenario> scenarios = suite.scenarios();
         Map<String, String> problems = new LinkedHashMap<>();

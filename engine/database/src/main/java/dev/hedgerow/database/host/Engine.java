@@ -119,6 +119,7 @@ public final class Engine {
     public void stop() {
         runner.ifPresent(started -> started.stop(OPERATIONS_GRACE));
         runner = Optional.empty();
+        queries.endCheckpoints();
     }
 
     public Store store() {

@@ -160,7 +160,7 @@ public final class SpillFiles {
                 throw HedgerowException.of(
                         Failure.LIMIT_EXCEEDED,
                         "The queries of this token need more than %,d MiB of temporary files for sorting, grouping and joins, a quarter of the free disk. Read less data."
-                                .formatted(free / 4 >> 20));
+                                .formatted((free / 4) >> 20));
             }
             if (bytes() > free / 2) {
                 throw HedgerowException.of(

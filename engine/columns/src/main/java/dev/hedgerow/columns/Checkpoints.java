@@ -1,0 +1,132 @@
+package dev.hedgerow.columns;
+
+import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.snapshot.SnapshotFolder;
+import dev.hedgerow.columns.snapshot.SnapshotFolder.Snapshot;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Threads;
+import java.lang.System.Logger.Level;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Writes versions that are in memory to snapshot files in the background, so that the next start
+ * replays a few commits instead of scanning the graph. A checkpoint that is missing only costs that
+ * time. Thread-safe.
+ */
+final class Checkpoints {
+    private static final System.Logger LOG = System.getLogger(Checkpoints.class.getName());
+
+    /** A smaller graph is scanned in about a second. */
+    private static final long ROWS_MIN = 100_000;
+
+    /** Half of the distance up to which a file is preferred to a scan. */
+    private static final int CHANGED_SHARE = 16;
+
+    /** Bounds the write amplification: the bytes of a checkpoint for each change since the last. */
+    private static final int BYTES_PER_CHANGE_MAX = 4_096;
+
+    private final SnapshotFolder folder;
+    private final Threads threads;
+    private final Map<GraphId, Unsaved> unsaved = new ConcurrentHashMap<>();
+
+    /** The graphs whose checkpoint is being written, or waits for that. */
+    private final Set<GraphId> pending = ConcurrentHashMap.newKeySet();
+
+    /** One file is written at a time. */
+    private final ReentrantLock writer = new ReentrantLock();
+
+    private volatile boolean isClosed;
+
+    /** The changed rows of {@code main} from the last checkpoint up to a commit. */
+    private record Unsaved(long changes, CommitTimestamp commit) {}
+
+    Checkpoints(SnapshotFolder folder, Threads threads) {
+        this.folder = folder;
+        this.threads = threads;
+    }
+
+    /** Counts the changes that led to a version, and writes it if enough have come together. */
+    void changed(Graph graph, GraphVersion version, long changes) {
+        long rows = version.tables().count();
+        if (rows < ROWS_MIN
+                || version.file() != null
+                || !version.lineage().tip().name().equals(Branch.MAIN)) {
+            return;
+        }
+        Unsaved now =
+                unsaved.merge(
+                        graph.id(),
+                        new Unsaved(changes, version.commit()),
+                        (old, next) ->
+                                next.commit().isAfter(old.commit())
+                                        ? new Unsaved(old.changes() + changes, next.commit())
+                                        : old);
+        long due = Math.max(rows / CHANGED_SHARE, version.bytes() / BYTES_PER_CHANGE_MAX);
+        if (now.changes() >= due && now.commit().equals(version.commit())) {
+            start(graph, version);
+        }
+    }
+
+    /** Does nothing while the last one of the graph is unfinished; its next commit tries again. */
+    void start(Graph graph, GraphVersion version) {
+        if (!pending.add(graph.id())) {
+            return;
+        }
+        unsaved.put(graph.id(), new Unsaved(0, version.commit()));
+        var _ =
+                threads.start(
+                        "checkpoint",
+                        () -> {
+                            writer.lock();
+                            try {
+                                if (!isClosed) {
+                                    write(graph, version);
+                                }
+                            } catch (HedgerowException e) {
+                                LOG.log(
+                                        Level.WARNING,
+                                        "A graph was not written to a file for the next start",
+                                        e);
+                            } finally {
+                                pending.remove(graph.id());
+                                writer.unlock();
+                            }
+                        });
+    }
+
+    private void write(Graph graph, GraphVersion version) {
+        // an erasure either waits for this checkpoint, or has advanced the epoch before
+        try (GraphView main = graph.view(ViewAddress.MAIN)) {
+            if (main.lineage().epoch() != version.epoch()) {
+                return;
+            }
+        }
+        ChunkFile file = folder.create(graph.id());
+        folder.save(
+                graph,
+                version.lineage().tip().name(),
+                new Snapshot(version.commit(), version.epoch(), version.tables().in(file), file));
+    }
+
+    /** Returns whether no checkpoint of the graph is unfinished. */
+    boolean forget(GraphId graph) {
+        unsaved.remove(graph);
+        return !pending.contains(graph);
+    }
+
+    /** Waits for the file that is being written. No other follows. */
+    void close() {
+        isClosed = true;
+        writer.lock();
+        writer.unlock();
+    }
+}
