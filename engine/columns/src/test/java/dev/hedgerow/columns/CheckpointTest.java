@@ -3,6 +3,7 @@ package dev.hedgerow.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SystemTier
 class CheckpointTest {
     private static final String CREATE = "UNWIND range(1, 17000) AS i CREATE (:N {i: i})";
     private static final String SUM = "MATCH (n:N) RETURN sum(n.i)";

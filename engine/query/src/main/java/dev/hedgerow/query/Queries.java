@@ -155,9 +155,7 @@ public final class Queries {
     }
 
     private boolean purge(GraphId graph) {
-        long epoch = epoch(graph);
-        scheduler.spills().purge(graph, epoch);
-        return versions.purge(graph, epoch);
+        return versions.purge(graph, scheduler.spills().purge(graph));
     }
 
     private long epoch(GraphId graph) {

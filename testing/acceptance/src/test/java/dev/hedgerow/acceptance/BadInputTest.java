@@ -82,7 +82,9 @@ class BadInputTest {
     }
 
     private static void ended(PackagedCommand.Result result, int code, String... expected) {
-        assertThat(result.err()).startsWith("hedgerow: ").contains(expected);
+        // the JVM of a node prints this before any code of ours runs
+        String own = result.err().replaceFirst("^WARNING: Using incubator modules.*\n", "");
+        assertThat(own).startsWith("hedgerow: ").contains(expected);
         assertThat(result.err()).doesNotContain("Exception", "\tat ", "[error]");
         assertThat(result.out()).isEmpty();
         assertThat(result.code()).isEqualTo(code);

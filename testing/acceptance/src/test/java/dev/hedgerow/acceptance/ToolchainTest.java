@@ -26,8 +26,8 @@ final class ToolchainTest {
             say() { echo "$1"; }
             die() { echo "$1"; exit 1; }
             source "$1"
-            curl() { case ${*: -1} in *.sha256.txt) cat sum ;; *) cat jdk.tar.gz ;; esac; }
-            install_temurin
+            curl() { cat jdk.tar.gz; }
+            eval "$2"
             is_jdk_25 .toolchain/temurin && echo found
             """;
 
@@ -53,23 +53,28 @@ final class ToolchainTest {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    private String installJdk(String publishedSum) throws IOException {
-        Files.writeString(clone.resolve("sum"), publishedSum + "  jdk.tar.gz\n");
+    private String install(String command) throws IOException {
         return run(
-                "bash", "-c", INSTALL, "-", Repository.file("dist/tools/toolchain.sh").toString());
+                "bash",
+                "-c",
+                INSTALL,
+                "-",
+                Repository.file("dist/tools/toolchain.sh").toString(),
+                command);
     }
 
     @Test
-    void archiveWithThePublishedChecksumIsInstalled() throws IOException, NoSuchAlgorithmException {
+    void archiveWithThePinnedChecksumIsInstalled() throws IOException, NoSuchAlgorithmException {
         byte[] archive = Files.readAllBytes(clone.resolve("jdk.tar.gz"));
         byte[] sum = MessageDigest.getInstance("SHA-256").digest(archive);
 
-        assertThat(installJdk(HexFormat.of().formatHex(sum))).endsWith("found\n");
+        assertThat(install("install_archive temurin url " + HexFormat.of().formatHex(sum)))
+                .endsWith("found\n");
     }
 
     @Test
     void archiveWithAnotherChecksumLeavesNothing() throws IOException {
-        assertThat(installJdk("0".repeat(64))).contains("instead of 0000").doesNotContain("found");
+        assertThat(install("install_temurin")).contains("instead of").doesNotContain("found");
         assertThat(clone.resolve(".toolchain")).isEmptyDirectory();
     }
 

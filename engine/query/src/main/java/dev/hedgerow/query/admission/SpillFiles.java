@@ -90,13 +90,18 @@ public final class SpillFiles {
                 "The query was cancelled, because its temporary files could hold data that was erased meanwhile. Run it again.");
     }
 
-    /** Deletes the files with rows of a graph from before an erasure epoch. Their queries fail. */
-    public void purge(GraphId graph, long epoch) {
+    /**
+     * Deletes the files with rows of a graph from before its last erasure, whose queries then fail.
+     * Returns its epoch.
+     */
+    public long purge(GraphId graph) {
+        long epoch = epochs.applyAsLong(graph);
         for (OpenFile file : locked(() -> List.copyOf(files))) {
             if (file.space.graph().equals(graph) && file.space.epoch() < epoch) {
                 file.close();
             }
         }
+        return epoch;
     }
 
     /** The bytes of all files, about. */
