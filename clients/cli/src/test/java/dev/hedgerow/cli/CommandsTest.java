@@ -2,6 +2,7 @@ package dev.hedgerow.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Failure;
 import java.io.FileOutputStream;
@@ -518,6 +519,7 @@ class CommandsTest {
     }
 
     @Test
+    @LongTier
     void helpPrintsEveryPageOfTheDocuments() throws IOException {
         List<String> pages;
         Path docs = Repository.file("docs");

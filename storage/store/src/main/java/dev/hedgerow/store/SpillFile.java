@@ -113,6 +113,22 @@ public final class SpillFile implements AutoCloseable {
         return new Records(section);
     }
 
+    /** The same without the keys. */
+    public Iterator<byte[]> readValues(Section section) {
+        Iterator<KeyedBytes> records = read(section);
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                return records.hasNext();
+            }
+
+            @Override
+            public byte[] next() {
+                return records.next().value();
+            }
+        };
+    }
+
     @Override
     public void close() {
         try {

@@ -14,6 +14,7 @@ import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.Load;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -239,6 +240,7 @@ class StoryTest {
     }
 
     @Test
+    @LongTier
     void storyWithTheCommand() {
         String airports = "Airport=" + FLIGHTS.resolve("airports.csv");
         String routes =

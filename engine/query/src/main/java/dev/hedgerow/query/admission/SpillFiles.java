@@ -1,7 +1,6 @@
 package dev.hedgerow.query.admission;
 
 import dev.hedgerow.cypher.SpillSpace;
-import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -179,8 +178,8 @@ public final class SpillFiles {
             SpillFile.Section section = file.endSection();
             return () ->
                     new Iterator<>() {
-                        private final Iterator<KeyedBytes> records =
-                                guarded(() -> file.read(section));
+                        private final Iterator<byte[]> records =
+                                guarded(() -> file.readValues(section));
 
                         @Override
                         public boolean hasNext() {
@@ -189,7 +188,7 @@ public final class SpillFiles {
 
                         @Override
                         public byte[] next() {
-                            return guarded(records::next).value();
+                            return guarded(records::next);
                         }
                     };
         }

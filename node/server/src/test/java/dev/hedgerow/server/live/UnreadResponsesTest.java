@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -69,6 +70,7 @@ class UnreadResponsesTest {
     }
 
     @Test
+    @LongTier
     void otherClientsAreAnswered() throws IOException {
         try (var server = new LiveServer(folder)) {
             fill(server);
