@@ -125,8 +125,11 @@ final class Checkpoints {
 
     /** Waits for the file that is being written. No other follows. */
     void close() {
-        isClosed = true;
         writer.lock();
-        writer.unlock();
+        try {
+            isClosed = true;
+        } finally {
+            writer.unlock();
+        }
     }
 }
