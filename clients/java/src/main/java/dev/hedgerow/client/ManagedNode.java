@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -125,7 +126,7 @@ public final class ManagedNode implements AutoCloseable {
         }
         outputFrom = output.toFile().length();
         var differing = new ArrayList<>(settings.keySet());
-        differing.removeIf(key -> settings.get(key).equals(taken.settings().get(key)));
+        differing.removeIf(key -> Objects.equals(settings.get(key), taken.settings().get(key)));
         if (!taken.version().equals(version)) {
             differing.add("version (%s, not %s)".formatted(taken.version(), version));
         }
