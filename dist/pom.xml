@@ -31,28 +31,28 @@
                 <!-- libraries of earlier builds would stay on the class path -->
                 <delete dir="${project.build.directory}/hedgerow"/>
                 <!-- Linux with glibc on x86-64 and arm64, and macOS, which no longer runs on x86-64 -->
-                <zip destfile="${project.build.directory}/native/rocksdbjni-${dep.rocksdb}.jar">
+                <zip destfile="${project.build.directory}/native/rocksdbjni-${dep.rocksdb}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}"
                               excludes="*musl* *linux32* *ppc64le* *s390x* *riscv64* *win64* *osx-x86_64*"/>
                 </zip>
-                <zip destfile="${project.build.directory}/native/zstd-jni-${dep.zstd}.jar">
+                <zip destfile="${project.build.directory}/native/zstd-jni-${dep.zstd}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${com.github.luben:zstd-jni:jar}"
                               includes="META-INF/** com/** linux/amd64/** linux/aarch64/** darwin/aarch64/**"/>
                 </zip>
-                <zip destfile="${project.build.directory}/native/snappy-java-${dep.snappy}.jar">
+                <zip destfile="${project.build.directory}/native/snappy-java-${dep.snappy}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${org.xerial.snappy:snappy-java:jar}" excludes="org/xerial/snappy/native/**"/>
                   <zipfileset src="${org.xerial.snappy:snappy-java:jar}"
                               includes="**/Linux/x86_64/* **/Linux/aarch64/* **/Mac/aarch64/*"/>
                 </zip>
-                <zip destfile="${project.build.directory}/native/onnxruntime-${dep.onnxruntime}.jar">
+                <zip destfile="${project.build.directory}/native/onnxruntime-${dep.onnxruntime}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${com.microsoft.onnxruntime:onnxruntime:jar}" excludes="**/win-*/** **/*.dSYM/**"/>
                 </zip>
-                <zip destfile="${project.build.directory}/native/tokenizers-${dep.tokenizers}.jar">
+                <zip destfile="${project.build.directory}/native/tokenizers-${dep.tokenizers}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${ai.djl.huggingface:tokenizers:jar}"
                               includes="**/jni/TokenizersLibrary.class **/jni/CharSpan.class native/lib/linux-*/** native/lib/osx-*/**"/>
                 </zip>
                 <!-- the TLS of the JDK is used instead of a native one -->
-                <zip destfile="${project.build.directory}/native/ratis-thirdparty-misc-${dep.ratis-thirdparty}.jar">
+                <zip destfile="${project.build.directory}/native/ratis-thirdparty-misc-${dep.ratis-thirdparty}.jar" modificationtime="${project.build.outputTimestamp}">
                   <zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}" excludes="META-INF/native/*tcnative*"/>
                 </zip>
               </target>
