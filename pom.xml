@@ -393,6 +393,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>dist/tools/Lint.java</argument>
+                    <argument>${lint.sources}</argument>
                   </arguments>
                 </configuration>
               </execution>

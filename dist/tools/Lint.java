@@ -16,15 +16,17 @@ private static final List<String> OPTIONS =
 /**
  * Runs Error Prone and NullAway over the built modules of the repository. As a part of Maven's
  * compilation they would be loaded, and compiled by the JIT, anew for each set of sources.
+ *
+ * @param arguments the source sets, such as {@code main,test}
  */
-void main() throws IOException {
+void main(String[] arguments) throws IOException {
     var sources = new ConcurrentLinkedQueue<Path>();
     Pattern.compile("<module>(.*)</module>")
             .matcher(Files.readString(Path.of("pom.xml")))
             .results()
             .map(module -> Path.of(module.group(1)))
-            .flatMap(
-                    each -> Stream.of(each.resolve("src/main/java"), each.resolve("src/test/java")))
+            .flatMap(each ->
+                    Stream.of(arguments[0].split(",")).map(set -> each.resolve("src", set, "java")))
             .filter(Files::isDirectory)
             .forEach(sources::add);
     long failed =

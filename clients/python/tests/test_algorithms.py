@@ -15,6 +15,8 @@ from conftest import DISTRIBUTION, Node
 
 import hedgerow
 
+pytestmark = pytest.mark.long
+
 SCHEMA = """
 node N { k: I64 @key }
 node Pair { @key(day, name)  day: Date  name: String }

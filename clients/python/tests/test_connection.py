@@ -62,6 +62,7 @@ def test_wrong_address(node: Node, tmp_path: Path) -> None:
         hedgerow.connect(data=tmp_path)
 
 
+@pytest.mark.long
 def test_tls(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     data = tmp_path / "data"
     launcher = str(DISTRIBUTION / "bin/hedgerow")

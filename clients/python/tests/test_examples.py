@@ -14,6 +14,8 @@ from conftest import FLIGHTS, ROOT
 
 import hedgerow
 
+pytestmark = pytest.mark.long
+
 
 def _run(page: Path) -> int:
     """Runs the examples of a page, and returns their number."""

@@ -11,6 +11,8 @@ from conftest import DISTRIBUTION, Node
 
 import hedgerow
 
+pytestmark = pytest.mark.long
+
 
 def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
     for name in ("control", "east"):

@@ -81,6 +81,7 @@ def eventually(condition: Callable[[], bool]) -> None:
         time.sleep(0.02)
 
 
+@pytest.mark.long
 def test_processes_that_open_at_once_share_one_node(tmp_path: Path) -> None:
     code = """
 try:
@@ -109,34 +110,39 @@ def test_node_survives_signals_to_its_starter_and_ends_with_the_last_holder(tmp_
 import signal
 signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inherits SIG_IGN
 try:
+    graph = db.create_graph("g")
     print("open")
-    sys.stdin.read()
+    graph.query("UNWIND range(1, 1000000000000) AS i RETURN count(i) AS endless", timeout=300)
 except KeyboardInterrupt:
-    print(len(db.graphs()))
+    print(graph.query("RETURN 0").scalar())
     sys.stdin.read()
 """
     with program(code, tmp_path) as starter:
         assert line(starter) == "open"
         node = pid(tmp_path)
-        os.killpg(starter.pid, signal.SIGINT)
-        assert line(starter) == "0"
+        with hedgerow.open(tmp_path) as db:
+            eventually(lambda: "endless" in str(db.request("GET", "/v1/queries")))
+            os.killpg(starter.pid, signal.SIGINT)
+            assert line(starter) == "0"
+            eventually(lambda: "endless" not in str(db.request("GET", "/v1/queries")))
         with program("print('open'); input(); print(len(db.graphs())); input()", tmp_path) as last:
             assert line(last) == "open"
             starter.kill()
             starter.wait()
             hedgerow.open(tmp_path).close()  # would wait for the exit of a node that stops
             print(file=last.stdin, flush=True)
-            assert (line(last), pid(tmp_path)) == ("0", node)
+            assert (line(last), pid(tmp_path)) == ("1", node)
 
             last.kill()
 
     eventually(lambda: not is_running(node))
 
 
+@pytest.mark.long
 def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
+    rounds = 100
     db = hedgerow.open(tmp_path)
     db.create_graph("g")
-    rounds = int(os.environ.get("ROUNDS", "3"))
     for i in range(rounds):
         with ThreadPoolExecutor() as threads:
             closed = threads.submit(db.close)
@@ -150,6 +156,7 @@ def test_open_outlasts_a_node_that_stops(tmp_path: Path) -> None:
         assert db.graph("g").query(COUNT).scalar() == rounds
 
 
+@pytest.mark.long
 def test_stranger_on_a_stale_port_never_gets_the_token(tmp_path: Path) -> None:
     hedgerow.open(tmp_path).close()
     token = (tmp_path / "token").read_bytes().strip()
@@ -197,6 +204,7 @@ def test_killed_node_comes_back_and_each_write_counts_once(tmp_path: Path) -> No
             assert driver.execute_query("MATCH (c) RETURN c.n").records[0][0] == writes
 
 
+@pytest.mark.long
 def test_node_of_a_deleted_directory_leaves_its_successor_alone(tmp_path: Path) -> None:
     with hedgerow.open(tmp_path / "d") as old:
         node = pid(old.directory)
@@ -293,6 +301,7 @@ def test_bad_input_is_refused_and_nothing_is_lost(
         hedgerow.open(tmp_path / "new", wrokers=2)
 
 
+@pytest.mark.long
 def test_agent_shares_the_node_and_its_merge_becomes_a_review(tmp_path: Path) -> None:
     command = [str(DISTRIBUTION / "bin/hedgerow"), "mcp", "--open", str(tmp_path)]
     command += ["--as", "robin", "--branches", "agent/", "--set", "heap=256m"]

@@ -2,6 +2,7 @@ package dev.hedgerow.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The cost of an operation does not depend on the number of finished operations. */
 @Timeout(300)
+@LongTier
 class FinishedOperationsCostTest {
     private static final TestRequest.Type TYPE = TestRequest.Type.of("work", (_, _) -> {});
 

@@ -55,6 +55,9 @@ final class VersionReader {
     /** Chunks of files have at least this share of the memory. */
     private static final int CACHE_SHARE = 8;
 
+    /** With room for less than the chunks of a row, each row would decode all of them again. */
+    private static final long CACHE_BYTES_MIN = 512 << 10;
+
     private final long budget;
     private final SearchIndexes search;
     private final @Nullable Files files;
@@ -259,7 +262,7 @@ final class VersionReader {
     /** Bounds the memory for chunks of files. */
     void keepChunks(long bytes) {
         if (files != null) {
-            files.cache().resize(Math.max(budget / CACHE_SHARE, bytes));
+            files.cache().resize(Math.max(Math.max(CACHE_BYTES_MIN, budget / CACHE_SHARE), bytes));
         }
     }
 

@@ -276,6 +276,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
+    @LongTier
     void nodeThatWasStoppedForTooLongGetsACopyOfTheStore() throws IOException {
         var options = StoreOptions.DEFAULT.withStorageBytes(16L << 20);
         Path first = folder.resolve("first");

@@ -35,8 +35,7 @@ final class ArchiveTest {
 
     @Test
     void wheelsRunTheReadmeAndTheSbomHasEveryJar() throws IOException, InterruptedException {
-        var _ = archive();
-
+        var _ = archive("--slim");
         String output =
                 SystemCommand.run(
                         Repository.file("dist/tools/smoke-test").toString(), directory.toString());
@@ -57,6 +56,17 @@ final class ArchiveTest {
                 Files.newDirectoryStream(PackagedNode.distribution().resolve("lib"), "*.jar")) {
             jars.forEach(jar -> assertThat(listed).contains(jar.getFileName().toString()));
         }
+    }
+
+    @Test
+    @LongTier
+    @Timeout(600)
+    void wheelsGiveGraphitiABranchForEachAgent() throws IOException, InterruptedException {
+        var _ = archive("--slim");
+        String script = Repository.file("dist/tools/smoke-test").toString();
+
+        assertThat(SystemCommand.run(script, directory.toString(), "--graphiti"))
+                .contains("main knows", "all as expected");
     }
 
     @Test

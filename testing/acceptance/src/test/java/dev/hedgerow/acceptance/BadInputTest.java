@@ -7,6 +7,7 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
@@ -186,6 +187,7 @@ class BadInputTest {
     }
 
     @Test
+    @LongTier
     void unknownTokenIsRefusedAndSaysWhereOneIs() {
         ended(command.run(node, "log", "towns", "--token", "wrong"), 6, "token", "data directory");
         var shown = command.run(node, "--token", "hr_0000", "graph", "show", "towns");
@@ -193,6 +195,7 @@ class BadInputTest {
     }
 
     @Test
+    @LongTier
     void missingObjectIsNamed() {
         ended(command.run(node, "graph", "show", "twons"), 3, "twons");
         ended(command.run(node, "log", "towns@nowhere"), 3, "nowhere");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Query;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedCommand;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code hedgerow import} makes a graph of files, and updates it with newer ones. */
 @Timeout(300)
-@SystemTier
+@LongTier
 class ImportTest {
     private static final Pattern QUERY = Pattern.compile("hedgerow query shop \"(.+)\"");
     private static final String REFERENCES =

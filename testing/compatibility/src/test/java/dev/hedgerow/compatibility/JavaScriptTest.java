@@ -3,6 +3,7 @@ package dev.hedgerow.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +65,7 @@ final class JavaScriptTest {
 
     /** The official inspector is the client with which people try an MCP server. */
     @Test
+    @LongTier
     void inspectorCallsToolsForAgents() throws IOException, InterruptedException {
         try (var node = new Node(folder)) {
             String url = node.packaged().url() + "/mcp";

@@ -7,7 +7,7 @@ import com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClient;
 import com.amazonaws.services.dynamodbv2.AmazonDynamoDBLockClientOptions;
 import com.amazonaws.services.dynamodbv2.CreateDynamoDBTableOptions;
 import com.amazonaws.services.dynamodbv2.LockItem;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughput;
 
 /** Amazon's lock client: one holder at a time renews the lock and passes it on. */
 @Timeout(300)
-@SystemTier
+@LongTier
 final class LockClientTest {
     /** Longer than a pause of a busy machine, in which the holder cannot renew it. */
     private static final Duration LEASE = Duration.ofSeconds(6);

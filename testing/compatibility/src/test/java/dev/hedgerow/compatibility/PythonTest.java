@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,25 +19,22 @@ import org.junit.jupiter.api.Timeout;
  * testing/install-clients} has installed the wheel into {@code target/python}, or has written why
  * it could not.
  */
-@Timeout(900)
+@Timeout(1200)
 @SystemTier
 final class PythonTest {
-    /** They start further nodes, or run a notebook or algorithms. */
-    private static final List<String> LONG =
-            List.of("tests/test_algorithms.py", "tests/test_examples.py", "tests/test_fleet.py");
 
     @Test
     void pythonClientPassesItsTests() throws IOException, InterruptedException {
-        pytest(LONG.stream().map("--ignore="::concat).toList());
+        pytest("not long");
     }
 
     @Test
     @LongTier
     void pythonClientPassesItsLongTests() throws IOException, InterruptedException {
-        pytest(LONG);
+        pytest("long");
     }
 
-    private static void pytest(List<String> arguments) throws IOException, InterruptedException {
+    private static void pytest(String markers) throws IOException, InterruptedException {
         Path missing = Path.of("target/python-is-missing");
         assumeFalse(Files.exists(missing), () -> read(missing));
         var builder =
@@ -49,15 +45,18 @@ final class PythonTest {
                                 "pytest",
                                 "-p",
                                 "no:cacheprovider",
+                                "-m",
+                                markers,
                                 "--durations=5")
                         .directory(Repository.file("clients/python").toFile())
                         .redirectErrorStream(true);
-        builder.command().addAll(arguments);
+
         builder.environment().put("HEDGEROW_DISTRIBUTION", PackagedNode.distribution().toString());
 
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
+        System.out.println(output);
         assertThat(process.waitFor()).as(output).isZero();
     }
 

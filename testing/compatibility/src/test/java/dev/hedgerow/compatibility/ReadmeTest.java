@@ -2,6 +2,7 @@ package dev.hedgerow.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.packagednode.PackagedNode;
@@ -76,6 +77,7 @@ final class ReadmeTest {
 
     /** The page's key can create its table, and its commands show the table. */
     @Test
+    @LongTier
     void exampleRunsWithTheKeyOfThePage() throws IOException {
         List<Example> examples = PageExamples.of(Files.readString(PAGE));
         try (var node = new Node(folder)) {

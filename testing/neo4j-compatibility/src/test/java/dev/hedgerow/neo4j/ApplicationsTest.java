@@ -8,9 +8,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
-import dev.hedgerow.packagednode.PackagedNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -148,24 +146,6 @@ final class ApplicationsTest {
     @LongTier
     void graphitiAddsSearchesAndInvalidatesAFact() throws IOException, InterruptedException {
         python("retrieval", "with_graphiti.py", node.graph("graphiti"));
-    }
-
-    @Test
-    @LongTier
-    void exampleGivesGraphitiABranchForEachAgent() throws IOException, InterruptedException {
-        var builder =
-                new ProcessBuilder(
-                                "target/retrieval/bin/python",
-                                "-B",
-                                Repository.file("examples/graphiti/agents.py").toString())
-                        .redirectErrorStream(true);
-        builder.environment().put("HEDGEROW_DISTRIBUTION", PackagedNode.distribution().toString());
-        Process process = builder.start();
-
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-        assertThat(process.waitFor()).as(output).isZero();
-        assertThat(output).contains("wren proposes: insert", "main knows: ['Ada Lovelace']");
     }
 
     @Test

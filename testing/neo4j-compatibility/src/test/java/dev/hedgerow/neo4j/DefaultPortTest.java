@@ -2,7 +2,7 @@ package dev.hedgerow.neo4j;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node beside Neo4j, or beside another node. */
 @Timeout(120)
-@SystemTier
+@LongTier
 final class DefaultPortTest {
     @TempDir Path folder;
 

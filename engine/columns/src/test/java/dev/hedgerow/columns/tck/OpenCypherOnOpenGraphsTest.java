@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.TestEngine.Table;
 import dev.hedgerow.cypher.tck.ScenarioGraph;
 import dev.hedgerow.cypher.tck.ScenarioRunner;
 import dev.hedgerow.cypher.tck.TestSuite;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Stores;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * Every scenario of the openCypher test suite that passes on a graph of maps passes on an open
  * graph in the store.
  */
+@LongTier
 class OpenCypherOnOpenGraphsTest {
     private final Map<String, String> problems = new ConcurrentSkipListMap<>();
     private final AtomicInteger graphs = new AtomicInteger();

@@ -7,6 +7,7 @@ import dev.hedgerow.core.Form;
 import dev.hedgerow.core.LineSink;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.http.limit.Limits;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that send too much, too slowly, or do not read. */
 @Timeout(120)
+@LongTier
 class HttpServerLoadTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
     private static final Duration LONG = Duration.ofMinutes(2);

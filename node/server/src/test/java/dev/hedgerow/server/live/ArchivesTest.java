@@ -79,6 +79,7 @@ final class ArchivesTest {
     }
 
     @Test
+    @LongTier
     void graphSleepsInABucketAndStaysWhereItIsWithoutOne() throws Exception {
         var flags = new ArrayList<>(List.of("--archive-location", "s3://lake/archive"));
         try (var s3 = SeaweedFs.start(Files.createDirectory(folder.resolve("s3")))) {

@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.http.limit.Limits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -113,6 +114,7 @@ class BrokenStreamsTest {
     }
 
     @Test
+    @LongTier
     void X3_readerOfAnExportThatStopsReadingFreesWhatItHeld() throws IOException {
         try (var server = new LiveServer(folder)) {
             fill(server);
@@ -159,6 +161,7 @@ class BrokenStreamsTest {
     }
 
     @Test
+    @LongTier
     void X3_restartDuringAnUploadWritesNothingAndLeavesNoFile() throws IOException {
         Socket writer;
         try (var server = new LiveServer(folder, SHORT_GRACE)) {

@@ -413,6 +413,7 @@ class PostgresSourceTest {
     }
 
     @Test
+    @LongTier
     void rowMovesBetweenTheGraphsOfTenants() {
         sql(ITEMS);
         IntFunction<Map<String, Object>> tenant =

@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -263,6 +264,7 @@ class ProtectionTest {
     }
 
     @Test
+    @LongTier
     void manySavedQueriesHideNoCheck() {
         for (String branch : List.of("agent/b", "agent/c")) {
             ok(ask(author, "POST", "/branches", Map.of("name", branch)));

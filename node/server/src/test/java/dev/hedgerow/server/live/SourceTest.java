@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SeaweedFs;
-import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -364,7 +364,7 @@ class SourceTest {
     }
 
     @Test
-    @SystemTier
+    @LongTier
     void bucketIsRefreshedByAnOperation(@TempDir Path own) throws Exception {
         try (var s3 = SeaweedFs.start(Files.createDirectory(own.resolve("s3")));
                 var node =

@@ -12,8 +12,8 @@ import dev.hedgerow.api.Row;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.GraphClient;
 import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
-import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.packagednode.PackagedCluster;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three packaged nodes that form a cluster with the commands of the documentation. */
 @Timeout(400)
-@SystemTier
+@LongTier
 class ReplicationTest {
     private static final Environment ENVIRONMENT = Environment.system();
     private static final Duration PATIENCE = Duration.ofMinutes(1);
