@@ -26,6 +26,10 @@ public final class Batch {
         writes.add(new Delete(key));
     }
 
+    public void add(Write write) {
+        writes.add(write);
+    }
+
     public List<Write> writes() {
         return writes;
     }

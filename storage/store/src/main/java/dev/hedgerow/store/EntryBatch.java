@@ -117,6 +117,18 @@ public final class EntryBatch {
         return bytes[keyEnd];
     }
 
+    /** The same for a stored value that is not the cursor's. */
+    public int copyValue(byte[] stored, int keyEnd) {
+        if (stored.length > bytes.length - keyEnd && size > 0) {
+            return NO_ROOM;
+        }
+        room(keyEnd + stored.length);
+        System.arraycopy(stored, 0, bytes, keyEnd, stored.length);
+        keyEndsAt(keyEnd);
+        end = keyEnd + stored.length;
+        return stored[0];
+    }
+
     /** Removes the load from the end of an imported value that was copied, and returns it. */
     public CommitTimestamp removeLoad() {
         end -= Long.BYTES;

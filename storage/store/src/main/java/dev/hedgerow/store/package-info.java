@@ -37,7 +37,7 @@
  * <p>A {@link Backup} is a directory with a copy of all files and a manifest with their checksums,
  * which is written last. {@link Backups} verifies and restores it.
  *
- * <p>Stored format 6. The file {@code FORMAT} in the directory names it:
+ * <p>Stored format 7. The file {@code FORMAT} in the directory names it:
  *
  * <pre>
  * 00 'applied'                                        [8 B index][8 B stamp]   with every entry
@@ -52,6 +52,7 @@
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  01 value, or 00 for a deletion
  * 01 [4 B subspace][tuple] 00 01 [8 B ~load's stamp]  02 value, or 03 for a deletion, of a load
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  05 value, or 06, then [8 B load's stamp]: imported
+ * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  07 and a value as a {@code Delta}
  * </pre>
  *
  * <p>Tombstone ranges can be missing. They are deleted before a put into one of them; {@code

@@ -59,6 +59,7 @@ final class FormatTest {
             assertThat(storage.read(StorageFormat.STRETCHES)).isPresent();
         }
         checkAll();
+        assertThat(folder.resolve("FORMAT")).hasContent("hedgerow store 7");
     }
 
     private void unpack(String name) throws IOException {
@@ -90,7 +91,7 @@ final class FormatTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {StoreFolder.FORMAT - 1, StoreFolder.FORMAT + 1})
+    @ValueSource(ints = {StoreFolder.FORMAT_MIN - 1, StoreFolder.FORMAT + 1})
     void otherFormatIsRefusedAndNothingIsTouched(int format) throws IOException {
         Stores.open(folder, environment).close();
         setFormat(format);
@@ -104,7 +105,7 @@ final class FormatTest {
     private void assertRefused(int format) {
         assertThatThrownBy(() -> Stores.open(folder, environment))
                 .hasMessageContaining(
-                        "has format %d, and this release reads format 6".formatted(format))
+                        "has format %d, and this release reads format 7".formatted(format))
                 .isInstanceOfSatisfying(
                         HedgerowException.class,
                         e -> assertThat(e.failure()).isEqualTo(Failure.INVALID_CONFIGURATION));

@@ -24,13 +24,25 @@ import java.util.Optional;
  * adds another server of the DynamoDB API to the comparison. {@code --ldbc=DIRECTORY} and {@code
  * --lsqb=DIRECTORY} name the official query texts of these benchmarks, {@code --python=PROGRAM} a
  * Python that has LadybugDB, and {@code --only=PATTERN} the queries that are compared with it.
- * {@code --before=DIRECTORY} is the distribution of another build.
+ * {@code --before=DIRECTORY} is the distribution of another build, and {@code --neo4j=DIRECTORY}
+ * that of Neo4j. {@code --scale}, {@code --effort} and {@code --rounds} shorten or lengthen {@code
+ * bolt}.
  */
 public final class Main {
     private static final String PEER = "--peer=";
 
     private static final List<String> OPTIONS =
-            List.of(PEER, "--ldbc=", "--lsqb=", "--python=", "--only=", "--before=");
+            List.of(
+                    PEER,
+                    "--ldbc=",
+                    "--lsqb=",
+                    "--python=",
+                    "--only=",
+                    "--before=",
+                    "--neo4j=",
+                    "--scale=",
+                    "--effort=",
+                    "--rounds=");
 
     private Main() {}
 
@@ -65,6 +77,14 @@ public final class Main {
                                 option(args, "--python=").orElse("python3"),
                                 option(args, "--lsqb=").map(Path::of),
                                 option(args, "--only=").orElse("")),
+                        new BoltBench(
+                                option(args, "--python=").orElse("python3"),
+                                option(args, "--neo4j=").map(Path::of),
+                                option(args, "--before=").map(Path::of),
+                                Arrays.stream(args)
+                                        .filter(arg ->
+                                                arg.matches("--(only|scale|effort|rounds)=.*"))
+                                        .toList()),
                         new HttpBench(),
                         new BuildsBench(option(args, "--before=").map(Path::of)),
                         new ForwardBench(),

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 public final class StoreFolder {
     /** The format of this release. */
-    public static final int FORMAT = 6;
+    public static final int FORMAT = 7;
+
+    /** The oldest format that is read. Opening a store marks it with the newest one. */
+    public static final int FORMAT_MIN = 6;
 
     private static final String FORMAT_FILE = RocksStorage.MARK;
     private static final String RESTORING_FILE = "RESTORING";
@@ -83,7 +86,7 @@ public final class StoreFolder {
 
     /** Refuses data of a format that this release does not know. */
     public static void checkFormat(int format, String what) {
-        if (format != FORMAT) {
+        if (format < FORMAT_MIN || format > FORMAT) {
             throw HedgerowException.of(
                     Failure.INVALID_CONFIGURATION,
                     "%s has format %d, and this release reads format %d; start the release that wrote it"
@@ -91,10 +94,10 @@ public final class StoreFolder {
         }
     }
 
-    /** Writes the format file, if it does not exist. */
+    /** Writes the format file, unless it is current. */
     public static void mark(Path folder) {
         Path file = folder.resolve(FORMAT_FILE);
-        if (!Files.exists(file)) {
+        if (!Files.exists(file) || format(file) != FORMAT) {
             write(folder, FORMAT_FILE, LINE + FORMAT + "\n");
         }
     }

@@ -78,7 +78,7 @@ final class VersionPruner {
     }
 
     private void skipAbove(byte[] first, CommitTimestamp horizon) {
-        byte[] target = StorageFormat.versioned(first, 1, StorageFormat.keyEnd(first), horizon);
+        byte[] target = StorageFormat.otherVersion(first, horizon);
         for (int step = 0; step < STEPS_BEFORE_SEEK; step++) {
             boolean above = at.valid() && StorageFormat.sameKey(at.key(), first);
             if (!above || !StorageFormat.stamp(at.key()).isAfter(horizon)) {

@@ -49,6 +49,9 @@ public final class StorageFormat {
 
     private static final byte IMPORTED_DELETED = 6;
 
+    /** Only in the storage: a value as its difference from an older version. */
+    public static final byte DELTA = 7;
+
     private static final byte DATA = 1;
     public static final int SUFFIX = 10;
 
@@ -175,6 +178,11 @@ public final class StorageFormat {
             stored[at++] = (byte) (inverse >>> shift);
         }
         return stored;
+    }
+
+    /** The stored key of another version of a stored key. */
+    public static byte[] otherVersion(byte[] stored, CommitTimestamp commitTimestamp) {
+        return versioned(stored, KEY, keyEnd(stored), commitTimestamp);
     }
 
     /** A position before every version of the key. */

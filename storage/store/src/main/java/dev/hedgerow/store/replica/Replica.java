@@ -18,6 +18,7 @@ import dev.hedgerow.store.log.EntryLog.Versioned;
 import dev.hedgerow.store.log.StorageFormat;
 import dev.hedgerow.store.range.RangeCatalog;
 import dev.hedgerow.store.range.SystemKeys;
+import dev.hedgerow.store.version.DeltaWriter;
 import dev.hedgerow.store.version.Horizon;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.RowCache;
@@ -43,20 +44,19 @@ public final class Replica implements AutoCloseable {
     private final Horizon horizon = new Horizon();
     private final WatchRegistry watches;
     private final StoreReaders readers;
+    private final DeltaWriter versions;
 
     private final ReplicaProgress progress;
 
     /** Held while an entry is applied. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Held while old versions change, so that an edit never restores a collected version. */
-    private final ReentrantLock editing = new ReentrantLock();
-
     /**
      * @param rowBytes the approximate size of the cache for rows
      */
     public Replica(Storage storage, Clock clock, long rowBytes) {
         this.storage = storage;
+        versions = new DeltaWriter(storage, loads);
         StoredPosition.checkFormat(storage);
         progress =
                 new ReplicaProgress(
@@ -229,26 +229,17 @@ public final class Replica implements AutoCloseable {
         List<Versioned> edits =
                 changes.stream().filter(each -> StorageFormat.isEdit(each.value())).toList();
         if (edits.isEmpty()) {
-            storage.write(batch);
-            return;
-        }
-        editing.lock();
-        try (var at = storage.cursor()) {
-            edits.forEach(edit -> VersionEdit.apply(edit, at, loads, batch));
-            storage.write(batch);
-        } finally {
-            editing.unlock();
+            versions.append(batch);
+        } else {
+            versions.edit(
+                    batch,
+                    (at, all) -> edits.forEach(edit -> VersionEdit.apply(edit, at, loads, all)));
         }
     }
 
     /** Writes a batch of garbage collection. */
     public void deleteGarbage(Batch garbage) {
-        editing.lock();
-        try {
-            storage.write(garbage);
-        } finally {
-            editing.unlock();
-        }
+        versions.collect(garbage);
     }
 
     /** The first position of the group that the changes create, if they do. */

@@ -46,9 +46,8 @@ public record StoredPosition(Position entry, LogPosition log) {
     static void checkFormat(Storage storage) {
         Optional<Integer> found =
                 storage.read(StorageFormat.FORMAT).map(bytes -> ByteBuffer.wrap(bytes).getInt());
-        if (found.isPresent()) {
-            StoreFolder.checkFormat(found.get(), "The data");
-        } else {
+        found.ifPresent(format -> StoreFolder.checkFormat(format, "The data"));
+        if (!found.equals(Optional.of(StoreFolder.FORMAT))) {
             var batch = new Batch();
             batch.put(
                     StorageFormat.FORMAT,

@@ -118,6 +118,9 @@ final class BatchScan implements EntryBatches {
      */
     private boolean take(int begin, int end, long version) {
         int kind = entryBatch.copyValue(at, end);
+        if (kind == StorageFormat.DELTA) {
+            kind = entryBatch.copyValue(Delta.resolve(at), end);
+        }
         if (kind == EntryBatch.NO_ROOM) {
             return false;
         }

@@ -49,14 +49,20 @@ public final class VersionScan {
                 long bytes = (long) here.length + at.value(NO_ROOM, 0);
                 boolean isNewest = previous == null || !StorageFormat.sameKey(here, previous);
                 if (isNewest && !StorageFormat.isDeleted(kind)) {
-                    state += bytes;
+                    // a delta counts as its value, at the expense of its base
+                    long whole =
+                            kind == StorageFormat.DELTA
+                                    ? here.length + Delta.length(at.value())
+                                    : bytes;
+                    state += whole;
+                    history -= whole - bytes;
                 } else {
                     history += bytes;
                 }
                 previous = here;
             }
         }
-        return new Store.Usage(state, history);
+        return new Store.Usage(state, Math.max(0, history));
     }
 
     /** See {@link Store.Versions#scan}. */
@@ -123,7 +129,7 @@ public final class VersionScan {
                 long bytes = 0;
                 for (int i = 0; i < PAGE_VERSIONS && bytes < PAGE_BYTES && continues(at); i++) {
                     if (isCommitted(at, loads, upTo)) {
-                        byte[] stored = at.value();
+                        byte[] stored = Delta.resolve(at);
                         bytes += stored.length;
                         page.add(
                                 new Store.Version(

@@ -136,7 +136,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
     }
 
     private byte[] value(Storage.Cursor at) {
-        byte[] stored = at.value();
+        byte[] stored = Delta.resolve(at);
         spend(stored.length);
         return stored;
     }
@@ -290,9 +290,7 @@ public final class VersionedReader implements Reader, AutoCloseable {
             if (StorageFormat.compareKey(here, range.from()) < 0) {
                 at.seek(StorageFormat.afterVersions(here));
             } else if (StorageFormat.stamp(here).isAfter(commitTimestamp)) {
-                at.seek(
-                        StorageFormat.versioned(
-                                here, 1, StorageFormat.keyEnd(here), commitTimestamp));
+                at.seek(StorageFormat.otherVersion(here, commitTimestamp));
             } else {
                 int before = found.size();
                 add(at, here, found, tombstoneRun);

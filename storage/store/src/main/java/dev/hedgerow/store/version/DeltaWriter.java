@@ -1,0 +1,262 @@
+package dev.hedgerow.store.version;
+
+import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.Storage;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.load.BulkLoadRegistry;
+import dev.hedgerow.store.log.StorageFormat;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes batches of versions, and stores a large value that resembles its predecessor as a {@link
+ * Delta}. Each replica decides that for itself; logs, transfers and readers have whole values.
+ *
+ * <p>A base is always stored whole, and never is an unpublished row of a load. Newer deltas have
+ * the same base or a newer one, and no delta refers past a large value of a transaction that is
+ * stored whole. So the deltas of a base follow it closely, and a batch that removes or changes it
+ * encodes them again: nothing of a collected or erased version remains.
+ */
+public final class DeltaWriter {
+    /** For smaller values, the search for the predecessor costs more than a delta saves. */
+    private static final int LARGE_BYTES = 1_024;
+
+    private static final int DELTAS_MAX = 255;
+
+    /** The store reads its own subspaces, below this number, from the log and from raw cursors. */
+    private static final int FIRST_SUBSPACE = 16;
+
+    private static final long GARBAGE_PART_BYTES = 8 << 20;
+    private static final byte[] NO_ROOM = {};
+
+    private final Storage storage;
+    private final BulkLoadRegistry loads;
+
+    /** Held from the first look at stored versions until the batch is written. */
+    private final ReentrantLock lock = new ReentrantLock();
+
+    public DeltaWriter(Storage storage, BulkLoadRegistry loads) {
+        this.storage = storage;
+        this.loads = loads;
+    }
+
+    /** Atomically writes a batch whose versions are all new. */
+    public void append(Batch batch) {
+        Predicate<Batch.Write> isLarge = write -> isVersion(write) && isLargeValue(write);
+        if (batch.writes().stream().anyMatch(isLarge)) {
+            write(batch, (_, _) -> {}, isLarge, Long.MAX_VALUE);
+        } else {
+            storage.write(batch);
+        }
+    }
+
+    /**
+     * Atomically writes a batch that also changes stored versions.
+     *
+     * @param edits adds these changes, from a view that garbage collection does not change
+     */
+    public void edit(Batch batch, BiConsumer<Storage.Cursor, Batch> edits) {
+        write(batch, edits, DeltaWriter::isVersion, Long.MAX_VALUE);
+    }
+
+    /** Writes a batch of garbage collection, atomically for each key. */
+    public void collect(Batch garbage) {
+        write(garbage, (_, _) -> {}, DeltaWriter::isVersion, GARBAGE_PART_BYTES);
+    }
+
+    private static boolean isVersion(Batch.Write write) {
+        return StorageFormat.isData(write.key())
+                && StorageFormat.subspace(write.key()) >= FIRST_SUBSPACE;
+    }
+
+    private static boolean isLargeValue(Batch.Write write) {
+        return write instanceof Batch.Put(_, byte[] value)
+                && value.length >= LARGE_BYTES
+                && !StorageFormat.isLoaded(value);
+    }
+
+    private void write(
+            Batch batch,
+            BiConsumer<Storage.Cursor, Batch> edits,
+            Predicate<Batch.Write> matters,
+            long partBytes) {
+        lock.lock();
+        try (var at = storage.cursor()) {
+            edits.accept(at, batch);
+            var left = new TreeMap<byte[], Batch.Write>(Arrays::compareUnsigned);
+            batch.writes().stream().filter(matters).forEach(each -> left.put(each.key(), each));
+            var out = new Batch();
+            long bytes = 0;
+            while (!left.isEmpty()) {
+                var ofKey = new ArrayDeque<Batch.Write>();
+                do {
+                    ofKey.push(left.pollFirstEntry().getValue());
+                } while (!left.isEmpty()
+                        && StorageFormat.sameKey(left.firstKey(), ofKey.getFirst().key()));
+                bytes += new History(at, ofKey, out).write();
+                if (bytes > partBytes) {
+                    storage.write(out);
+                    out = new Batch();
+                    bytes = 0;
+                }
+            }
+            batch.writes().stream().filter(matters.negate()).forEach(out::add);
+            storage.write(out);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * What the next delta would refer to.
+     *
+     * @param written its value, if the batch writes it
+     */
+    private record Base(CommitTimestamp stamp, int deltas, byte @Nullable [] written) {}
+
+    /** Merges the writes of one key with its stored versions, the oldest first. */
+    private final class History {
+        private final Storage.Cursor at;
+        private final Deque<Batch.Write> writes;
+        private final Batch out;
+        private final byte[] first;
+        private @Nullable Base base;
+
+        /** The next stored version, on which the cursor is. */
+        private byte @Nullable [] stored;
+
+        /** Whether stored deltas after this point can have the wrong base. */
+        private boolean isBroken;
+
+        private long bytes;
+
+        History(Storage.Cursor at, Deque<Batch.Write> writes, Batch out) {
+            this.at = at;
+            this.writes = writes;
+            this.out = out;
+            first = writes.getFirst().key();
+        }
+
+        /** Returns the bytes of the values that it has encoded. */
+        long write() {
+            begin();
+            while (!writes.isEmpty() || (isBroken && stored != null)) {
+                int order =
+                        writes.isEmpty()
+                                ? 1
+                                : stored == null
+                                        ? -1
+                                        : Arrays.compareUnsigned(stored, writes.getFirst().key());
+                if (order > 0) {
+                    keep();
+                } else if (order == 0 && isWhole()) {
+                    base = null;
+                    isBroken = true;
+                }
+                if (order >= 0) {
+                    at.previous();
+                    stored = isOnKey() ? at.key() : null;
+                }
+                if (order <= 0) {
+                    add(writes.removeFirst());
+                }
+            }
+            return bytes;
+        }
+
+        /** Finds the predecessor. Most writes are newer than all versions, and need one seek. */
+        private void begin() {
+            at.seek(StorageFormat.beforeOwnVersions(first));
+            boolean hasLater = isOnKey() && Arrays.compareUnsigned(at.key(), first) <= 0;
+            if (hasLater) {
+                at.seek(Arrays.copyOf(first, first.length + 1));
+            }
+            if (isOnKey()) {
+                follow();
+            }
+            if (hasLater) {
+                at.seekBack(first);
+                stored = at.key();
+            }
+        }
+
+        private boolean isOnKey() {
+            return at.valid() && StorageFormat.sameKey(at.key(), first);
+        }
+
+        private boolean isWhole() {
+            return at.valueHead() != StorageFormat.DELTA && at.value(NO_ROOM, 0) >= LARGE_BYTES;
+        }
+
+        /** Takes the base that the version at the cursor is or has. */
+        private void follow() {
+            if (at.valueHead() == StorageFormat.DELTA) {
+                byte[] delta = at.value();
+                base = new Base(Delta.base(delta), Delta.ordinal(delta), null);
+            } else if (isWhole() && loads.commit(at) != null) {
+                base = new Base(StorageFormat.stamp(at.key()), 0, null);
+            }
+        }
+
+        /** Keeps the value of the version at the cursor. */
+        private void keep() {
+            boolean isDelta = at.valueHead() == StorageFormat.DELTA;
+            boolean hasItsBase =
+                    isDelta
+                            && base != null
+                            && base.written() == null
+                            && base.stamp().equals(Delta.base(at.value()));
+            if (isDelta && !hasItsBase) {
+                put(at.key(), Delta.resolve(at));
+                isBroken = true;
+            } else {
+                follow();
+                isBroken &= !isDelta && !(isWhole() && !StorageFormat.isLoaded(at.valueHead()));
+            }
+        }
+
+        private void add(Batch.Write write) {
+            if (isLargeValue(write)) {
+                put(write.key(), ((Batch.Put) write).value());
+            } else {
+                out.add(write);
+            }
+        }
+
+        private void put(byte[] key, byte[] value) {
+            Base from = base;
+            byte[] delta = null;
+            if (from != null && from.deltas() < DELTAS_MAX) {
+                int ordinal = from.deltas() + 1;
+                // Every later delta repeats the differences of this one. Beyond this size, a new
+                // base costs less.
+                int bytesMax = 2 * value.length / (ordinal + 3);
+                delta = Delta.encode(value, value(from), from.stamp(), ordinal, bytesMax);
+                base = new Base(from.stamp(), ordinal, from.written());
+            }
+            if (delta == null) {
+                base = new Base(StorageFormat.stamp(key), 0, value);
+                isBroken = true;
+            }
+            out.put(key, delta == null ? value : delta);
+            bytes += (delta == null ? value : delta).length;
+        }
+
+        private byte[] value(Base of) {
+            if (of.written() != null) {
+                return of.written();
+            }
+            byte[] value = Delta.read(at, StorageFormat.otherVersion(first, of.stamp()));
+            if (stored != null) {
+                at.seek(stored);
+            }
+            return value;
+        }
+    }
+}
