@@ -186,7 +186,7 @@ public final class GraphVersion {
         return size;
     }
 
-    Commit.Lineage lineage() {
+    public Commit.Lineage lineage() {
         return lineage;
     }
 

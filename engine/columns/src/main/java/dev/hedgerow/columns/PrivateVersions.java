@@ -1,6 +1,7 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
@@ -14,10 +15,10 @@ import java.util.Optional;
 public final class PrivateVersions {
     private PrivateVersions() {}
 
-    /** Whether a version contains the commit of an earlier one, with no erasure between them. */
-    public static boolean descends(GraphVersion later, GraphVersion earlier) {
-        return later.lineage().epoch() == earlier.lineage().epoch()
-                && later.lineage().commonUntil(earlier.lineage()).equals(earlier.commit());
+    /** Whether a commit follows that of a version, with no erasure between them. */
+    public static boolean descends(Commit.Lineage later, GraphVersion earlier) {
+        return later.epoch() == earlier.epoch()
+                && later.commonUntil(earlier.lineage()).equals(earlier.commit());
     }
 
     /**

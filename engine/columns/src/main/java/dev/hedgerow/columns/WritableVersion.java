@@ -34,14 +34,15 @@ public final class WritableVersion {
      * The changes of a statement that has ended.
      *
      * @param version the graph with all changes, for the entities in the result
-     * @param rows make the base version equal to it, at most one for each entity
+     * @param rows make the base version equal to it, at most one for each entity. A long list
+     *     computes its elements while it is read.
      * @param reads what the rows depend on
-     * @param touched the entities that were written, also those that are unchanged in the end
+     * @param touched the entities that were written, also those that are unchanged in the end; new
+     *     ones only if another transaction can name them
      */
     public record Changes(
             GraphVersion version, List<Change> rows, ReadSet reads, List<EntityKey> touched) {
         public Changes {
-            rows = List.copyOf(rows);
             touched = List.copyOf(touched);
         }
     }

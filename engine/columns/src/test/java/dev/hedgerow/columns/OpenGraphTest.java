@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.MemoryGraph;
+import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
@@ -263,7 +265,12 @@ class OpenGraphTest {
                     run % 2 == 0
                             ? new GraphVersions(environment.clock(), 64 << 20)
                             : new GraphVersions(environment, 400_000, files);
-            play(new Random(seed), OpenStore.create(store, versions, "run" + run, ""));
+            var graph = OpenStore.create(store, versions, "run" + run, "");
+            // every other graph compacts its changes after a few entities
+            ScopedValue.where(
+                            TestEngine.SPILL,
+                            run % 2 == 0 ? new MemorySpill(20_000) : SpillSpace.NONE)
+                    .run(() -> play(new Random(seed), graph));
         }
     }
 

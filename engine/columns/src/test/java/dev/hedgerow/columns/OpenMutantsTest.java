@@ -54,4 +54,22 @@ final class OpenMutantsTest {
         assertThat(new Mutant(type, before, after).run(OpenGraphTest.class, test, folder))
                 .containsInstanceOf(AssertionError.class);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    rowThatWasDeletedIsNeitherLinkedNorUpdated | Premises | !changed.contains(ref) | true
+                    deletedNodeLosesARelationshipThatItsStatementHasNotSeen | Premises | hasAllEdges.test(node) | true
+                    statementOfAnotherEpochIsNotBelieved | Committer | ? premises | ? premises : request.epoch().isPresent() ? premises
+                    """)
+    void premiseTestFailsWithoutItsProtection(
+            String test, String type, String before, String after, @TempDir Path folder)
+            throws Exception {
+        assertThat(
+                        new Mutant("graph.write." + type, before, after)
+                                .run(PremisesTest.class, test, folder))
+                .containsInstanceOf(AssertionError.class);
+    }
 }

@@ -72,6 +72,7 @@ public record OpenStore(Store store, Graph graph, GraphVersions versions, Enviro
                         new Statement("", changes.reads()),
                         branch,
                         changes.version().schema().version(),
+                        changes.version().epoch(),
                         changes.rows(),
                         "",
                         "ann",

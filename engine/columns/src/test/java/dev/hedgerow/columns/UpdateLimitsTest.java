@@ -121,8 +121,8 @@ class UpdateLimitsTest {
             run(text, new WritableVersion(open.version("main"), environment).data(), 2 << 20);
         }
         GraphData data = new WritableVersion(open.version("main"), environment).data();
-        assertThatThrownBy(() -> run("MATCH (n) SET n.flag = true", data, 1 << 20))
-                .hasMessageContaining("needs more than 1 MiB");
+        assertThatThrownBy(() -> run("MATCH (n) SET n.flag = true", data, 500_000))
+                .hasMessageContaining("needs more than");
     }
 
     @Test

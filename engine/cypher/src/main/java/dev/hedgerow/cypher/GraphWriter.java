@@ -14,6 +14,15 @@ public interface GraphWriter {
      */
     default void begin(Runnable check) {}
 
+    /**
+     * Moves the buffered changes into the graph's compact form, if that frees their memory.
+     *
+     * @return whether it has done so
+     */
+    default boolean compact() {
+        return false;
+    }
+
     /** Whether properties can be maps, and lists of lists. */
     default boolean storesMaps() {
         return false;

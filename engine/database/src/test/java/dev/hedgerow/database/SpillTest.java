@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,5 +102,38 @@ class SpillTest {
         assertThatThrownBy(() -> shop.stream(SORT, Map.of(), erase)).hasMessageContaining("eras");
 
         assertThat(files).containsExactly(1L, 0L);
+    }
+
+    @Test
+    @SystemTier
+    void quotaAndAFullDiskFailOnlyTheirQuery(@TempDir Path disk)
+            throws IOException, InterruptedException {
+        Process process =
+                new ProcessBuilder(
+                                "unshare",
+                                "-Urm",
+                                "sh",
+                                "-c",
+                                "mount -t tmpfs -o size=320m tmpfs \"$0\" && echo mounted && exec \"$@\"",
+                                disk.toString(),
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                SmallDiskQueries.class.getName(),
+                                disk.toString())
+                        .redirectErrorStream(true)
+                        .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assumeTrue(output.startsWith("mounted"), "needs a mount namespace");
+        assertThat(output)
+                .contains(
+                        "beyond the quota: LIMIT_EXCEEDED",
+                        "write: ok",
+                        "full: LIMIT_EXCEEDED",
+                        "read: ok",
+                        "with room: ok");
+        assertThat(process.waitFor()).isZero();
     }
 }

@@ -167,6 +167,7 @@ final class Update {
                 new Result(answer, summary, rows.bytes()),
                 changes,
                 summary.writes().merged(),
-                summary.writes().bytes() + rows.bytes());
+                summary.writes().bytes() + rows.bytes(),
+                summary.writes().saved());
     }
 }

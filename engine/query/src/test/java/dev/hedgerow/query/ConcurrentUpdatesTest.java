@@ -240,6 +240,7 @@ final class ConcurrentUpdatesTest {
                                 new Statement("", changes.reads()),
                                 "main",
                                 version.schema().version(),
+                                version.epoch(),
                                 changes.rows(),
                                 "",
                                 "ann",

@@ -615,7 +615,10 @@ class GraphTransactionTest {
                 run(first, large);
             }
 
-            assertThat(refused(Failure.OVERLOADED, () -> run(second, large)))
+            assertThat(
+                            refused(
+                                    Failure.OVERLOADED,
+                                    () -> IntStream.range(0, 2).forEach(_ -> run(second, large))))
                     .hasMessageContaining("of this token");
         }
     }

@@ -27,22 +27,21 @@ public record Statement(String text, ReadSet reads) {
      * The typed changes that a statement computed, for one commit.
      *
      * @param schemaVersion that the statement read, and that the changes follow
-     * @param changes at most one for each entity. An update has the entity before and after it, and
-     *     writes the properties that differ.
+     * @param epoch of the {@link Commit.Lineage} that the statement read
+     * @param changes at most one for each entity; not copied, so that a long list can be computed
+     *     while it is read. An update has the entity before and after it, and writes the properties
+     *     that differ.
      * @param message at most 4,096 characters, may be empty
      */
     public record Write(
             Statement statement,
             String branch,
             int schemaVersion,
+            long epoch,
             List<Change> changes,
             String message,
             String actor,
-            Optional<IdempotencyKey> idempotencyKey) {
-        public Write {
-            changes = List.copyOf(changes);
-        }
-    }
+            Optional<IdempotencyKey> idempotencyKey) {}
 
     /**
      * What a statement read to compute the rows of a write. The write is refused with a conflict if

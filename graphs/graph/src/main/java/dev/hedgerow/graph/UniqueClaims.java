@@ -147,6 +147,9 @@ public final class UniqueClaims {
     /** Those that give up a value come first, so that two entities can exchange theirs. */
     private List<Move> moves(Schema schema, List<Change> changes) {
         RowMapper rows = context.rows(schema.version());
+        if (rows.all().stream().allMatch(type -> type.uniques().isEmpty())) {
+            return List.of();
+        }
         var moves = new ArrayList<Move>();
         for (Change change : changes) {
             switch (change) {
@@ -176,11 +179,11 @@ public final class UniqueClaims {
             Optional<Map<Integer, Object>> before,
             Optional<Map<Integer, Object>> after,
             List<Move> moves) {
-        if (type.uniques().isEmpty()) {
-            return;
-        }
-        Ref ref = RowValidator.ref(change);
         for (Constraint.Unique unique : type.uniques()) {
+            if (type.keeps(unique, before.orElse(null), after.orElse(null))) {
+                continue;
+            }
+            Ref ref = RowValidator.ref(change);
             Optional<Tuple> old = type.unique(unique, ref, before.orElse(null));
             Optional<Tuple> now = type.unique(unique, ref, after.orElse(null));
             if (!old.equals(now)) {

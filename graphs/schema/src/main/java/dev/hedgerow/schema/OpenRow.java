@@ -78,10 +78,11 @@ public record OpenRow(
     }
 
     /** The labels, the type or the identity of a row. */
+    @SuppressWarnings("unchecked") // the type of the property says so
     public static List<String> names(@Nullable Object value) {
         return switch (value) {
             case String type -> List.of(type);
-            case List<?> list -> list.stream().map(String.class::cast).toList();
+            case List<?> list -> (List<String>) List.copyOf(list);
             case null, default -> List.of();
         };
     }
@@ -104,20 +105,31 @@ public record OpenRow(
     }
 
     /**
-     * The identity from the first uniqueness constraint, by name, whose values an entity has; else
-     * empty.
+     * The identity from the first of the {@link #constraints} of uniqueness whose values an entity
+     * has; else empty.
      */
     public static List<String> identity(
-            EntityType type, Collection<String> labels, Map<String, ?> properties) {
+            List<LabelRule> constraints, Collection<String> labels, Map<String, ?> properties) {
+        for (LabelRule rule : constraints) {
+            if (rule.kind().isUnique()
+                    && labels.contains(rule.label())
+                    && properties.keySet().containsAll(rule.properties())) {
+                return identity(List.of(rule.label()), rule.properties());
+            }
+        }
+        return List.of();
+    }
+
+    /**
+     * The rules of a type that rows can violate, by name. Indexes, of which there can be thousands,
+     * are none.
+     */
+    public static List<LabelRule> constraints(EntityType type) {
         return type.constraints().stream()
                 .flatMap(each -> each.labelRule().stream())
-                .filter(rule ->
-                        rule.kind().isUnique()
-                                && labels.contains(rule.label())
-                                && properties.keySet().containsAll(rule.properties()))
-                .min(Comparator.comparing(LabelRule::name))
-                .map(rule -> identity(List.of(rule.label()), rule.properties()))
-                .orElse(List.of());
+                .filter(rule -> rule.kind().isConstraint())
+                .sorted(Comparator.comparing(LabelRule::name))
+                .toList();
     }
 
     /** The present values of the identity, in a canonical text. */
@@ -195,23 +207,23 @@ public record OpenRow(
         }
     }
 
-    /** What the row violates, of the limits and of the rules of its type that need no other row. */
-    public List<Violation> violations(EntityType type, String place) {
+    /**
+     * What the row violates, of the limits and of the {@link #constraints} that need no other row.
+     */
+    public List<Violation> violations(List<LabelRule> constraints, String place) {
         var violations = new ArrayList<Violation>();
-        problemOfNames(labels, properties.keySet())
+        problemOfNames(labels, properties.names())
                 .ifPresent(problem -> violations.add(new Violation(place, problem)));
-        if (!identity.stream().allMatch(part -> part.startsWith(":") || part.startsWith("."))) {
+        if (!identity.isEmpty()
+                && !identity.stream()
+                        .allMatch(part -> part.startsWith(":") || part.startsWith("."))) {
             violations.add(
                     new Violation(
                             place,
                             "the identity is " + identity,
                             "write its parts as :Label and .property"));
         }
-        type.constraints()
-                .forEach(each ->
-                        each.labelRule()
-                                .flatMap(rule -> rule.violation(this, place))
-                                .ifPresent(violations::add));
+        constraints.forEach(rule -> rule.violation(this, place).ifPresent(violations::add));
         return violations;
     }
 
@@ -222,9 +234,15 @@ public record OpenRow(
                 || (labels.size() > 1 && Set.copyOf(labels).size() < labels.size())) {
             return Optional.of("a node has at most %d labels, each once".formatted(LABELS_MAX));
         }
-        return Stream.concat(labels.stream(), properties.stream())
-                .flatMap(name -> OpenValues.problemOfName(name).stream())
-                .findFirst();
+        for (Collection<String> names : List.of(labels, properties)) {
+            for (String name : names) {
+                Optional<String> problem = OpenValues.problemOfName(name);
+                if (problem.isPresent()) {
+                    return problem;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /**

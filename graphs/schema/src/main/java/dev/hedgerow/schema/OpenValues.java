@@ -11,14 +11,19 @@ import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -62,19 +67,56 @@ public final class OpenValues {
         }
     }
 
-    /** The properties of an entity, sorted by name. Immutable. */
+    /**
+     * The properties of an entity, sorted by name. Immutable, and shared from a statement to its
+     * commit.
+     */
     public static final class ByName extends AbstractMap<String, Object> {
         public static final ByName EMPTY = new ByName(Map.of());
 
-        private final NavigableMap<String, Object> values;
+        private final String[] names;
+        private final Object[] values;
 
-        public ByName(Map<String, ?> values) {
-            this.values = Collections.unmodifiableNavigableMap(new TreeMap<String, Object>(values));
+        public ByName(Map<String, ?> properties) {
+            names = properties.keySet().toArray(new String[0]);
+            Arrays.sort(names);
+            values = new Object[names.length];
+            Arrays.setAll(values, i -> Objects.requireNonNull(properties.get(names[i])));
+        }
+
+        private ByName(String[] names, Object[] values) {
+            this.names = names;
+            this.values = values;
+        }
+
+        /** The properties themselves if they have this form. */
+        public static ByName of(Map<String, ?> properties) {
+            return properties instanceof ByName sorted ? sorted : new ByName(properties);
+        }
+
+        /** The same names with other values; this object if the function returns its arguments. */
+        @SuppressWarnings("ReferenceEquality")
+        public ByName map(BiFunction<String, Object, Object> change) {
+            Object[] changed = values;
+            for (int i = 0; i < names.length; i++) {
+                Object value = change.apply(names[i], values[i]);
+                if (value != values[i]) {
+                    changed = changed == values ? values.clone() : changed;
+                    changed[i] = value;
+                }
+            }
+            return changed == values ? this : new ByName(names, changed);
+        }
+
+        @Override
+        public int size() {
+            return names.length;
         }
 
         @Override
         public @Nullable Object get(@Nullable Object name) {
-            return name instanceof String ? values.get(name) : null;
+            int at = name instanceof String ? Arrays.binarySearch(names, name) : -1;
+            return at < 0 ? null : values[at];
         }
 
         @Override
@@ -83,8 +125,57 @@ public final class OpenValues {
         }
 
         @Override
+        public void forEach(BiConsumer<? super String, ? super Object> action) {
+            for (int i = 0; i < names.length; i++) {
+                action.accept(names[i], values[i]);
+            }
+        }
+
+        /** The names, in their order. */
+        public List<String> names() {
+            return Collections.unmodifiableList(Arrays.asList(names));
+        }
+
+        @Override
         public Set<Entry<String, Object>> entrySet() {
-            return values.entrySet();
+            return new AbstractSet<>() {
+                @Override
+                public int size() {
+                    return names.length;
+                }
+
+                @Override
+                public Iterator<Entry<String, Object>> iterator() {
+                    return new Iterator<>() {
+                        private int next;
+
+                        @Override
+                        public boolean hasNext() {
+                            return next < names.length;
+                        }
+
+                        @Override
+                        public Entry<String, Object> next() {
+                            if (!hasNext()) {
+                                throw new NoSuchElementException();
+                            }
+                            return Map.entry(names[next], values[next++]);
+                        }
+                    };
+                }
+            };
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof ByName sorted
+                    ? Arrays.equals(names, sorted.names) && Arrays.equals(values, sorted.values)
+                    : super.equals(other);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
         }
     }
 

@@ -171,11 +171,11 @@ final class TupleDecoder {
     byte[] unescaped(int from, int to) {
         var out = new byte[to - from];
         int length = 0;
-        for (int i = from; i < to; i++) {
-            out[length++] = in[i];
-            if (in[i] == 0) {
-                i++;
-            }
+        for (int i = from; i < to; ) {
+            int end = Math.min(TupleEncoder.zero(in, i, to) + 1, to);
+            System.arraycopy(in, i, out, length, end - i);
+            length += end - i;
+            i = end + 1;
         }
         return Arrays.copyOf(out, length);
     }

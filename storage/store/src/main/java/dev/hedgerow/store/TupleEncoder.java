@@ -1,8 +1,11 @@
 package dev.hedgerow.store;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,6 +51,9 @@ public final class TupleEncoder {
     static final byte ZERO = 0x14;
     static final byte BIG_POSITIVE = 0x1d;
     static final int BIG_BYTES_MAX = 255;
+
+    private static final VarHandle WORDS =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private byte[] out = new byte[64];
     private int length;
@@ -166,16 +172,36 @@ public final class TupleEncoder {
 
     private void escaped(byte tag, byte[] bytes) {
         put(tag);
+        room(bytes.length + 1);
         int begin = 0;
-        for (int i = 0; i < bytes.length; i++) {
-            if (bytes[i] == 0) {
-                raw(bytes, begin, i + 1);
-                put(0xff);
-                begin = i + 1;
-            }
+        for (int i = zero(bytes, 0, bytes.length);
+                i < bytes.length;
+                i = zero(bytes, begin, bytes.length)) {
+            raw(bytes, begin, i + 1);
+            put(0xff);
+            begin = i + 1;
         }
         raw(bytes, begin, bytes.length);
         put(0);
+    }
+
+    /**
+     * The first zero byte of a range, or its end. Tests 8 at a time (Warren, "Hacker's Delight",
+     * 6-1).
+     */
+    static int zero(byte[] bytes, int from, int to) {
+        int at = from;
+        for (; at + Long.BYTES <= to; at += Long.BYTES) {
+            long word = (long) WORDS.get(bytes, at);
+            long zeros = (word - 0x0101010101010101L) & ~word & 0x8080808080808080L;
+            if (zeros != 0) {
+                return at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE;
+            }
+        }
+        while (at < to && bytes[at] != 0) {
+            at++;
+        }
+        return at;
     }
 
     private void eight(long value) {

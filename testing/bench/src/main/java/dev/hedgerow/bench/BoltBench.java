@@ -29,7 +29,7 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
     private static final String SETTINGS =
             """
             server.bolt.listen_address=127.0.0.1:%d
-            server.http.enabled=false
+            server.bolt.enabled=true
             server.memory.pagecache.size=1g
             dbms.security.auth_enabled=false
             dbms.usage_report.enabled=false
@@ -46,7 +46,7 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
             report.line("left out: name a peer with --neo4j=DIRECTORY or --before=DIRECTORY");
             return;
         }
-        for (String name : List.of("bolt_compare.py", "workloads.tsv")) {
+        for (String name : List.of("bolt_compare.py", "workloads.tsv", "Neo4j.java")) {
             try (InputStream file = BoltBench.class.getResourceAsStream("/bolt/" + name)) {
                 Files.copy(Objects.requireNonNull(file), folder.resolve(name));
             }
@@ -88,9 +88,8 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
                                 "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
                                 "-cp",
                                 neo4j.orElseThrow().toAbsolutePath().resolve("lib/*").toString(),
-                                "org.neo4j.server.CommunityEntryPoint",
-                                "--home-dir=" + home,
-                                "--config-dir=" + home)
+                                home.resolveSibling("Neo4j.java").toString(),
+                                home.toString())
                         .redirectErrorStream(true)
                         .start();
         var output = new StringJoiner("\n");

@@ -199,7 +199,7 @@ public final class ChunkBuilder {
         }
     }
 
-    private static long bytes(Object value) {
+    static long bytes(Object value) {
         return switch (value) {
             case String text -> 56 + text.length();
             case VectorValue vector -> 40 + 4L * vector.dimensions();

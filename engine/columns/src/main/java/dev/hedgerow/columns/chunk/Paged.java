@@ -5,12 +5,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A persistent list of chunks: a two-level tree with pages of 256. An update copies the root and
- * one page per changed chunk (path copying), so its cost hardly depends on the size of the graph.
- * Each chunk is in memory or in a file.
+ * A persistent list of chunks: a two-level tree with pages of 64. An update copies the root and one
+ * page per changed chunk (path copying), so its cost hardly depends on the size of the graph. Each
+ * chunk is in memory or in a file.
  */
 public final class Paged<T> {
-    private static final int SHIFT = 8;
+    private static final int SHIFT = 6;
     private static final int SIZE = 1 << SHIFT;
     private static final int MASK = SIZE - 1;
 

@@ -2,8 +2,8 @@ package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  *     that are set later
  * @param labels for a relationship, its type
  * @param identity see {@link OpenRow}
- * @param properties as queries see them; not modified
+ * @param properties as queries see them
  * @param source the row of a relationship's first node; -1 for a node
  */
 record OpenEntity(
         @Nullable UUID id,
         List<String> labels,
         List<String> identity,
-        Map<String, Object> properties,
+        OpenValues.ByName properties,
         int source,
         int target,
         boolean isDeleted) {
@@ -39,7 +39,7 @@ record OpenEntity(
 
     /** The mark of a retired id. */
     static OpenEntity retired(UUID id) {
-        return new OpenEntity(id, List.of(), List.of(), Map.of(), -1, -1, false);
+        return new OpenEntity(id, List.of(), List.of(), OpenValues.ByName.EMPTY, -1, -1, false);
     }
 
     /** The id of an entity that has one. */
@@ -60,7 +60,7 @@ record OpenEntity(
         return new OpenEntity(newId, labels, newIdentity, properties, source, target, isDeleted);
     }
 
-    OpenEntity with(List<String> newLabels, Map<String, Object> newProperties) {
+    OpenEntity with(List<String> newLabels, OpenValues.ByName newProperties) {
         return new OpenEntity(id, newLabels, identity, newProperties, source, target, isDeleted);
     }
 

@@ -30,6 +30,14 @@ final class OpenTableEditor {
     private final Map<UUID, Integer> added = new HashMap<>();
     private final Map<String, int[]> chunks;
     private final Map<String, Integer> nextRows = new HashMap<>();
+
+    /** The old properties of changed rows, as far as they were decoded for the change. */
+    private final Map<Integer, Map<String, Object>> replaced = new HashMap<>();
+
+    /** The last row that was decoded: an update reads its entity more than once. */
+    private @Nullable OpenEntity decoded;
+
+    private int decodedRow = -1;
     private int[] counts;
     private int nextChunk;
 
@@ -54,7 +62,14 @@ final class OpenTableEditor {
     /** The state of a row, also if it has not changed. */
     OpenEntity entity(int row) {
         OpenEntity known = changed.get(row);
-        return known == null ? old.entity(row) : known;
+        if (known != null) {
+            return known;
+        }
+        if (decoded == null || decodedRow != row) {
+            decoded = old.entity(row);
+            decodedRow = row;
+        }
+        return decoded;
     }
 
     UUID id(int row) {
@@ -110,6 +125,9 @@ final class OpenTableEditor {
 
     void set(int row, OpenEntity entity) {
         OpenEntity before = changed.put(row, entity);
+        if (decoded != null && decodedRow == row) {
+            replaced.put(row, decoded.properties());
+        }
         if (before != null ? !before.isDeleted() : old.exists(row)) {
             counts[before != null ? old.layout().labels().code(before.labels()) : old.code(row)]--;
         }
@@ -135,7 +153,7 @@ final class OpenTableEditor {
             if ((row & Chunk.MASK) == 0) {
                 check.run();
             }
-            properties.set(row, !old.isAssigned(row), entity.properties());
+            properties.set(row, oldProperties(row), entity.properties());
             String identity =
                     entity.identity().isEmpty() ? null : String.join("\0", entity.identity());
             if (!Objects.equals(identity, old.identities().get(row))) {
@@ -153,6 +171,11 @@ final class OpenTableEditor {
                 identities.isEmpty() ? old.identities() : old.identities().with(identities, check),
                 properties.build(check),
                 index.build());
+    }
+
+    private Map<String, Object> oldProperties(int row) {
+        Map<String, Object> known = old.isAssigned(row) ? replaced.get(row) : Map.of();
+        return known == null ? old.properties().of(row) : known;
     }
 
     private OpenTable.Fixed fixed() {

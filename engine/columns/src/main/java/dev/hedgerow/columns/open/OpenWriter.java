@@ -5,13 +5,15 @@ import dev.hedgerow.columns.table.OpenValueMapper;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.GraphWriter;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Schema;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ final class OpenWriter implements GraphWriter {
     private final WritableOpenGraph graph;
     private final Schema schema;
     private final Ids ids;
+    private final Map<Boolean, List<LabelRule>> constraints;
     private final WrittenEntities written = new WrittenEntities();
     private OpenRow.@Nullable DerivedIds derived;
     private Runnable check = () -> {};
@@ -33,6 +36,7 @@ final class OpenWriter implements GraphWriter {
         this.graph = graph;
         this.schema = schema;
         this.ids = ids;
+        constraints = new HashMap<>();
     }
 
     WrittenEntities written() {
@@ -61,26 +65,24 @@ final class OpenWriter implements GraphWriter {
     /**
      * @param before its values are valid already
      */
-    private static Map<String, Object> stored(
+    private static OpenValues.ByName stored(
             Map<String, Object> properties, Map<String, Object> before) {
-        var stored = new TreeMap<String, Object>();
-        properties.forEach((name, value) -> {
-            try {
-                stored.put(
-                        name,
-                        value.equals(before.get(name))
-                                ? Objects.requireNonNull(before.get(name))
-                                : OpenValueMapper.visible(OpenValueMapper.typed(value)));
-            } catch (IllegalArgumentException e) {
-                throw CypherError.INVALID_PROPERTY_TYPE.of(
-                        "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
-            }
-        });
-        return stored;
+        return OpenValues.ByName.of(properties)
+                .map((name, value) -> {
+                    try {
+                        Object old = before.get(name);
+                        return old != null && value.equals(old)
+                                ? old
+                                : OpenValueMapper.visible(OpenValueMapper.typed(value));
+                    } catch (IllegalArgumentException e) {
+                        throw CypherError.INVALID_PROPERTY_TYPE.of(
+                                "The property '%s' cannot be %s.".formatted(name, e.getMessage()));
+                    }
+                });
     }
 
     private static OpenEntity checked(OpenEntity entity) {
-        OpenRow.problemOfNames(entity.labels(), entity.properties().keySet())
+        OpenRow.problemOfNames(entity.labels(), entity.properties().names())
                 .ifPresent(problem -> {
                     throw CypherError.INVALID_ARGUMENT_VALUE.of(
                             "This cannot be stored: %s.".formatted(problem));
@@ -105,13 +107,43 @@ final class OpenWriter implements GraphWriter {
                                 (int) target,
                                 false));
         int row = graph.pending().add(isNode, entity);
-        written.put(isNode, row, entity);
+        written.put(isNode, row, null, entity);
         return row;
     }
 
-    private void put(boolean isNode, long number, OpenEntity entity) {
-        graph.pending().set(isNode, (int) number, entity);
-        written.put(isNode, (int) number, entity);
+    private void put(boolean isNode, long number, OpenEntity before, OpenEntity after) {
+        graph.pending().set(isNode, (int) number, after);
+        written.put(isNode, (int) number, before, after);
+    }
+
+    private List<LabelRule> constraints(boolean ofNodes) {
+        return constraints.computeIfAbsent(
+                ofNodes,
+                _ ->
+                        OpenRow.constraints(
+                                ofNodes ? schema.nodes().getFirst() : schema.edges().getFirst()));
+    }
+
+    /** Not while a new entity lacks the unique values from which its id would be derived. */
+    @Override
+    public boolean compact() {
+        for (boolean isNode : List.of(true, false)) {
+            for (OpenEntity each : table(isNode).changed().values()) {
+                if (each.id() == null
+                        && constraints(isNode).stream()
+                                .anyMatch(rule ->
+                                        rule.kind().isUnique()
+                                                && each.labels().contains(rule.label())
+                                                && !each.properties()
+                                                        .keySet()
+                                                        .containsAll(rule.properties()))) {
+                    return false;
+                }
+            }
+        }
+        var _ = graph.apply();
+        written.forgetStates();
+        return true;
     }
 
     private OpenTableEditor table(boolean ofNodes) {
@@ -175,10 +207,7 @@ final class OpenWriter implements GraphWriter {
     private UUID identify(boolean isNode, long number, boolean isMerged) {
         OpenEntity entity = table(isNode).entity((int) number);
         List<String> identity =
-                OpenRow.identity(
-                        isNode ? schema.nodes().getFirst() : schema.edges().getFirst(),
-                        entity.labels(),
-                        entity.properties());
+                OpenRow.identity(constraints(isNode), entity.labels(), entity.properties());
         if (identity.isEmpty() && isMerged) {
             identity = OpenRow.identity(entity.labels(), entity.properties().keySet());
         }
@@ -191,7 +220,7 @@ final class OpenWriter implements GraphWriter {
                         ? entity.identified(ids.uuid(), List.of())
                         : entity.identified(id, identity);
         table(isNode).set((int) number, identified);
-        written.put(isNode, (int) number, identified);
+        written.put(isNode, (int) number, null, identified);
         return identified.knownId();
     }
 
@@ -229,7 +258,7 @@ final class OpenWriter implements GraphWriter {
         if (changesIdentity(before, after)) {
             retire(before.knownId());
         }
-        put(isNode, number, after);
+        put(isNode, number, before, after);
     }
 
     private void retire(UUID id) {
@@ -241,14 +270,12 @@ final class OpenWriter implements GraphWriter {
 
     private static boolean changesIdentity(OpenEntity before, OpenEntity after) {
         // most changes leave these values alone, and need no canonical text
-        boolean canDiffer =
-                !before.labels().equals(after.labels())
-                        || before.identity().stream()
-                                .map(part -> part.substring(1))
-                                .anyMatch(name ->
-                                        !Objects.equals(
-                                                before.properties().get(name),
-                                                after.properties().get(name)));
+        boolean canDiffer = !before.labels().equals(after.labels());
+        for (String part : before.identity()) {
+            String name = part.substring(1);
+            canDiffer |=
+                    !Objects.equals(before.properties().get(name), after.properties().get(name));
+        }
         return canDiffer && before.row().losesIdentityTo(after.row());
     }
 
@@ -308,7 +335,7 @@ final class OpenWriter implements GraphWriter {
             if (!entity.identity().isEmpty() && derived().isLost(entity.row(), ends(entity))) {
                 retire(entity.knownId());
             }
-            put(isNode, number, entity.deleted());
+            put(isNode, number, entity, entity.deleted());
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.schema.OpenValues;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,7 +34,7 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
     }
 
     /** All properties of a row, sorted by name. */
-    Map<String, Object> of(int row) {
+    OpenValues.ByName of(int row) {
         var properties = new LinkedHashMap<String, Object>();
         columns.forEach((name, column) -> {
             Object value = column.get(row);
@@ -41,16 +42,14 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
                 properties.put(name, value);
             }
         });
-        if (!(rest.get(row) instanceof Map<?, ?> others)) {
-            return properties;
+        if (rest.get(row) instanceof Map<?, ?> others) {
+            others.forEach((name, value) -> {
+                if (!columns.containsKey((String) name)) {
+                    properties.put((String) name, value);
+                }
+            });
         }
-        var all = new TreeMap<>(properties);
-        others.forEach((name, value) -> {
-            if (!columns.containsKey((String) name)) {
-                all.put((String) name, value);
-            }
-        });
-        return all;
+        return new OpenValues.ByName(properties);
     }
 
     /** The same properties, with a column for each of these names. */
@@ -92,8 +91,7 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
             columns = new TreeMap<>(old.columns);
         }
 
-        void set(int row, boolean isNew, Map<String, Object> properties) {
-            Map<String, Object> before = isNew ? Map.of() : old.of(row);
+        void set(int row, Map<String, Object> before, Map<String, Object> properties) {
             var others = new TreeMap<String, Object>();
             properties.forEach((name, value) -> {
                 if (!columns.containsKey(name) && columns.size() < COLUMNS_MAX) {

@@ -59,7 +59,7 @@ public final class WritableOpenGraph implements WritableTables {
 
     @Override
     public List<EntityKey> touched() {
-        return writer.written().keys(data.tables());
+        return writer.written().keys(base, data.tables());
     }
 
     @Override
@@ -169,8 +169,7 @@ public final class WritableOpenGraph implements WritableTables {
 
     @Override
     public Map<String, Object> nodeProperties(long node) {
-        OpenEntity changed = read(true, node);
-        return changed == null ? data.nodeProperties(node) : changed.properties();
+        return properties(true, node);
     }
 
     @Override
@@ -193,8 +192,12 @@ public final class WritableOpenGraph implements WritableTables {
 
     @Override
     public Map<String, Object> relationshipProperties(long relationship) {
-        OpenEntity changed = read(false, relationship);
-        return changed == null ? data.relationshipProperties(relationship) : changed.properties();
+        return properties(false, relationship);
+    }
+
+    private Map<String, Object> properties(boolean isNode, long number) {
+        var _ = read(isNode, number);
+        return pending.editor().table(isNode).entity((int) number).properties();
     }
 
     @Override

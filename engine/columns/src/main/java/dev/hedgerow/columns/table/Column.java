@@ -9,6 +9,7 @@ import dev.hedgerow.columns.chunk.DoubleChunk;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.IntChunk;
 import dev.hedgerow.columns.chunk.LongChunk;
+import dev.hedgerow.columns.chunk.ObjectChunk;
 import dev.hedgerow.columns.chunk.Paged;
 import dev.hedgerow.columns.chunk.TextChunk;
 import dev.hedgerow.columns.vector.ComputedVectors;
@@ -40,6 +41,11 @@ public final class Column {
 
     /** A sparse column whose dictionary has reached this size gives no more codes. */
     private static final int SPARSE_CODES_MAX = 512;
+
+    /**
+     * A longer text stays an object, which the versions of its chunk share instead of copying it.
+     */
+    private static final int SHARED_CHARACTERS = 256;
 
     private final ColumnType type;
     private final boolean isSparse;
@@ -400,6 +406,9 @@ public final class Column {
     }
 
     private Chunk changed(Chunk old, Map<Integer, @Nullable Object> changes) {
+        if (old instanceof ObjectChunk objects && old.rows() > 0) {
+            return objects.with(changes);
+        }
         boolean coded =
                 (old.rows() == 0 || old instanceof CodeChunk)
                         && !(isSparse && dictionary.size() >= SPARSE_CODES_MAX);
@@ -418,8 +427,9 @@ public final class Column {
         ChunkBuilder.Form form = old.rows() == 0 ? null : old.form();
         for (Object value : values) {
             if (value != null) {
+                boolean isLong = value instanceof String text && text.length() > SHARED_CHARACTERS;
                 form =
-                        form == null || form == ChunkBuilder.Form.of(value)
+                        !isLong && (form == null || form == ChunkBuilder.Form.of(value))
                                 ? ChunkBuilder.Form.of(value)
                                 : ChunkBuilder.Form.OBJECT;
             }

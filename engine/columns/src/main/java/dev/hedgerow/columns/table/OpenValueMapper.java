@@ -7,10 +7,8 @@ import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.OpenValues;
 import dev.hedgerow.schema.Vector;
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +26,7 @@ public final class OpenValueMapper {
             case OpenValues.Point(int srid, List<Double> coordinates) ->
                     new PointValue(srid, coordinates);
             case Vector vector -> new VectorValue(vector.components());
+            case FloatList _ -> typed;
             case List<?> list
                     when !list.isEmpty()
                             && (list.getFirst() instanceof OpenValues.Period
@@ -38,10 +37,8 @@ public final class OpenValueMapper {
     }
 
     /** What queries see of all properties, sorted by name. */
-    public static Map<String, Object> visible(OpenValues.ByName typed) {
-        var properties = new LinkedHashMap<String, Object>();
-        typed.forEach((name, value) -> properties.put(name, visible(value)));
-        return properties;
+    public static OpenValues.ByName visible(OpenValues.ByName typed) {
+        return typed.map((_, value) -> visible(value));
     }
 
     /**
@@ -58,11 +55,23 @@ public final class OpenValueMapper {
                         : single(visible));
     }
 
-    /** The properties of the graph for those that queries see. */
+    /** The properties of the graph for those that queries have read from it, or have stored. */
+    @SuppressWarnings("unchecked")
     public static OpenValues.ByName typed(Map<?, ?> visible) {
-        var properties = new TreeMap<String, Object>();
-        visible.forEach((name, value) -> properties.put((String) name, typed(value)));
-        return new OpenValues.ByName(properties);
+        return OpenValues.ByName.of((Map<String, ?>) visible)
+                .map((_, value) ->
+                        switch (value) {
+                            case FloatList _ -> value;
+                            case List<?> list when !list.isEmpty() && differs(list.getFirst()) ->
+                                    typed(list);
+                            default -> differs(value) ? single(value) : value;
+                        });
+    }
+
+    private static boolean differs(Object visible) {
+        return visible instanceof DurationValue
+                || visible instanceof PointValue
+                || visible instanceof VectorValue;
     }
 
     private static Object single(Object visible) {

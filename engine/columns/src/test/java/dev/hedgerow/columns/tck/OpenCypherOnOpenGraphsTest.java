@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.OpenStore;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
+import dev.hedgerow.cypher.SpillSpace;
+import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.TestEngine.Table;
 import dev.hedgerow.cypher.tck.ScenarioGraph;
 import dev.hedgerow.cypher.tck.ScenarioRunner;
@@ -19,7 +22,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every scenario of the openCypher test suite that passes on a graph of maps passes on an open
@@ -33,9 +37,11 @@ class OpenCypherOnOpenGraphsTest {
     /** Scenarios without data share one graph, because creating one takes most of the time. */
     private final class Stored implements ScenarioGraph {
         private final OpenStore empty;
+        private final SpillSpace spill;
         private OpenStore own;
 
-        Stored(OpenStore empty) {
+        Stored(OpenStore empty, SpillSpace spill) {
+            this.spill = spill;
             this.empty = empty;
             own = empty;
         }
@@ -63,12 +69,15 @@ class OpenCypherOnOpenGraphsTest {
                                 "g" + graphs.getAndIncrement(),
                                 "");
             }
-            return own.run("main", query, parameters);
+            return ScopedValue.where(TestEngine.SPILL, spill)
+                    .call(() -> own.run("main", query, parameters));
         }
     }
 
-    @Test
-    void scenariosPass() throws IOException {
+    /** An operator that spills, and a writer that compacts each change. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void scenariosPass(boolean lacksMemory) throws IOException {
         TestSuite suite = TestSuite.read();
         Environment environment = Environment.system();
         try (var store = Stores.open(new MemoryDisk(environment.clock()).attach(), environment)) {
@@ -78,7 +87,15 @@ class OpenCypherOnOpenGraphsTest {
             suite.scenarios().parallelStream()
                     .forEach(scenario -> {
                         String problem =
-                                new ScenarioRunner(suite.graphs(), new Stored(empty)).run(scenario);
+                                new ScenarioRunner(
+                                                suite.graphs(),
+                                                new Stored(
+                                                        empty,
+                                                        lacksMemory
+                                                                ? new MemorySpill(
+                                                                        MemorySpill.ALWAYS)
+                                                                : SpillSpace.NONE))
+                                        .run(scenario);
                         if (!problem.isEmpty()
                                 && new ScenarioRunner(suite.graphs(), new ScenarioGraph.Untyped())
                                         .run(scenario)

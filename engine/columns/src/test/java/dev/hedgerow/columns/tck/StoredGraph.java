@@ -134,6 +134,7 @@ final class StoredGraph implements ScenarioGraph {
                                         statement,
                                         "main",
                                         schema,
+                                        changes.version().epoch(),
                                         changes.rows(),
                                         "",
                                         "test",

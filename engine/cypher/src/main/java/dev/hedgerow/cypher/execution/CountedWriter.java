@@ -14,10 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Counts the changes of a query, for its summary and against its limits. Every change stays in
- * memory until the query is committed.
+ * memory until the query is committed, and many of them only in the compact form of the graph.
  */
 public final class CountedWriter implements GraphWriter {
     /**
@@ -25,12 +26,18 @@ public final class CountedWriter implements GraphWriter {
      */
     private static final int ENTITY = 400;
 
+    /** The same in columns: its id, its place in the index of ids, and in adjacency lists. */
+    private static final int COMPACT_ENTITY = 96;
+
     private static final int STEPS = 16;
+
+    /** The bytes of a changed entity while it is buffered, and afterwards. */
+    private record Charge(long buffered, long compact) {}
 
     private final GraphWriter writer;
     private final Budget budget;
-    private final Map<Long, Long> nodes = new HashMap<>();
-    private final Map<Long, Long> relationships = new HashMap<>();
+    private final Map<Long, Charge> nodes = new HashMap<>();
+    private final Map<Long, Charge> relationships = new HashMap<>();
 
     private final GraphData graph;
     private final Set<Long> deletedNodes = new HashSet<>();
@@ -44,6 +51,8 @@ public final class CountedWriter implements GraphWriter {
 
     private final List<Object> merged = new ArrayList<>();
     private long reserved;
+    private long saved;
+    private long compactAt;
     private long changes;
     private long nodesCreated;
     private long relationshipsCreated;
@@ -55,6 +64,7 @@ public final class CountedWriter implements GraphWriter {
         this.graph = graph;
         this.writer = writer;
         this.budget = budget;
+        compactAt = budget.bufferBytes();
     }
 
     /** How many changes have been made. */
@@ -99,7 +109,7 @@ public final class CountedWriter implements GraphWriter {
     }
 
     Writes writes() {
-        return new Writes(reserved, merged);
+        return new Writes(reserved, saved, merged);
     }
 
     private Object end(long node) {
@@ -137,17 +147,44 @@ public final class CountedWriter implements GraphWriter {
     }
 
     /** Counts the present state of an entity instead of the one before. */
-    private void count(Map<Long, Long> entities, long number, Map<String, Object> properties) {
+    private void count(Map<Long, Charge> entities, long number, Map<String, Object> properties) {
         change();
         long bytes = ENTITY + 2 * ValueSizes.of(Map.of());
+        long compact = COMPACT_ENTITY;
         for (Object value : properties.values()) {
+            long size = ValueSizes.of(value);
+            compact += size;
             // once in the private version, and once in the commit
-            bytes += 2 * (ValueSizes.ENTRY + ValueSizes.of(value));
+            bytes += 2 * (ValueSizes.ENTRY + size);
         }
-        Long before = entities.put(number, bytes);
-        long more = before == null ? bytes : bytes - before;
+        Charge before = entities.put(number, new Charge(bytes, compact));
+        reserve(before == null ? bytes : bytes - before.buffered());
+        if (reserved > compactAt) {
+            compactBuffers();
+        }
+    }
+
+    private void reserve(long more) {
         budget.reserve(more);
         reserved += more;
+    }
+
+    private void compactBuffers() {
+        if (writer.compact()) {
+            long freed =
+                    Stream.concat(nodes.values().stream(), relationships.values().stream())
+                            .mapToLong(each -> each.buffered() - each.compact())
+                            .sum();
+            reserve(-freed);
+            saved += freed;
+            List.of(nodes, relationships, created).forEach(Map::clear);
+        }
+        compactAt = reserved + budget.bufferBytes();
+    }
+
+    private void addMerged(List<Object> pattern) {
+        merged.add(pattern);
+        reserve(ValueSizes.of(pattern));
     }
 
     @Override
@@ -179,7 +216,7 @@ public final class CountedWriter implements GraphWriter {
     @Override
     public long mergeNode(Set<String> labels, Map<String, Object> given) {
         Map<String, Object> properties = packed(given);
-        merged.add(List.of(labels, stored(properties)));
+        addMerged(List.of(labels, stored(properties)));
         return createdNode(writer.mergeNode(labels, properties), labels, properties);
     }
 
@@ -188,8 +225,7 @@ public final class CountedWriter implements GraphWriter {
             String type, long source, long target, Map<String, Object> given) {
         Map<String, Object> properties = packed(given);
         // the ends are a set, because an undirected pattern matches both directions
-        merged.add(
-                List.of(type, Set.copyOf(List.of(end(source), end(target))), stored(properties)));
+        addMerged(List.of(type, Set.copyOf(List.of(end(source), end(target))), stored(properties)));
         return createdRelationship(
                 writer.mergeRelationship(type, source, target, properties), properties);
     }

@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.execution.CompiledExpression;
 import dev.hedgerow.cypher.execution.Execution;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.FloatList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +75,7 @@ public final class PropertyMaps {
                 switch (value) {
                     case NodeValue _, RelationshipValue _, PathValue _ -> false;
                     case Map<?, ?> _ -> execution.writer().storesMaps();
+                    case FloatList _ -> true;
                     case List<?> list ->
                             execution.writer().storesMaps()
                                     || list.stream()
@@ -86,7 +88,11 @@ public final class PropertyMaps {
                     "The property '%s' cannot be %s."
                             .formatted(name, ValueFormat.described(value)));
         }
-        properties.put(name, value instanceof List<?> list ? new ArrayList<>(list) : value);
+        properties.put(
+                name,
+                value instanceof List<?> list && !(list instanceof FloatList)
+                        ? new ArrayList<>(list)
+                        : value);
     }
 
     /** The present properties of an entity, to be changed. */

@@ -115,6 +115,11 @@ public final class Budget {
         };
     }
 
+    /** The memory for changes that are not yet in the compact form of the graph. */
+    public long bufferBytes() {
+        return Math.min(bytesMax / 8, spillThreshold / 4);
+    }
+
     public SpillSpace spillSpace() {
         return spill;
     }

@@ -14,8 +14,10 @@ public sealed interface Draft<T> {
      *
      * @param merged the patterns that it has created with {@code MERGE}
      * @param bytes the memory of its changes and its result
+     * @param saved the further bytes that its changes would need with an object for each row
      */
-    record Executed<T>(T result, WritableVersion.Changes changes, List<Object> merged, long bytes)
+    record Executed<T>(
+            T result, WritableVersion.Changes changes, List<Object> merged, long bytes, long saved)
             implements Draft<T> {}
 
     /** An earlier request with the same idempotency key has committed the statement. */

@@ -7,6 +7,7 @@ import dev.hedgerow.graph.UniqueClaims;
 import dev.hedgerow.query.transaction.LockTable.Request;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,12 +39,15 @@ final class LockRequests {
         var requests = new ArrayList<Request>();
         changes.touched()
                 .forEach(key -> requests.add(new Request(mix(ROW, hash(key)), false, key)));
+        var ends = new HashSet<EntityKey>();
         for (Change row : changes.rows()) {
             if (row instanceof Change.OfNode && row.kind() == Change.Kind.DELETED) {
                 requests.add(new Request(mix(KEY, hash(row.key())), false, row.key()));
             }
             for (EntityKey end : WriteSet.newEnds(row)) {
-                requests.add(new Request(mix(KEY, hash(end)), true, end));
+                if (ends.add(end)) {
+                    requests.add(new Request(mix(KEY, hash(end)), true, end));
+                }
             }
         }
         merged.forEach(pattern ->

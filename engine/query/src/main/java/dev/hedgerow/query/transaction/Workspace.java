@@ -4,6 +4,7 @@ import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.GraphVersions;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.columns.WritableVersion;
+import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -47,7 +48,7 @@ public final class Workspace implements AutoCloseable {
     private static final int EXECUTIONS_MAX = 1_000;
 
     /** Of a lock with its entry, and of an entry in a read set. */
-    private static final int ENTRY_BYTES = 160;
+    private static final int ENTRY_BYTES = 256;
 
     private static final Duration LOOKUP_MAX = Duration.ofSeconds(20);
     private static final Duration LOOKUP_PAUSE = Duration.ofMillis(100);
@@ -70,6 +71,9 @@ public final class Workspace implements AutoCloseable {
 
     /** The memory of the last execution. */
     private long draftBytes;
+
+    /** What the rows of a large statement save as long as they are only in the columns. */
+    private long savedBytes;
 
     private boolean wasRejected;
 
@@ -163,7 +167,7 @@ public final class Workspace implements AutoCloseable {
     }
 
     private GraphVersion followed(GraphVersion own, GraphVersion head, ResourceAccount account) {
-        requireAncestor(own, head);
+        requireAncestor(own, head.lineage());
         if (own.commit().equals(head.commit())) {
             return own;
         }
@@ -183,12 +187,15 @@ public final class Workspace implements AutoCloseable {
                 claims.add(head.schema(), writes.rows());
             }
             return PrivateVersions.following(own, view, writes.size(), account::checkpoint)
-                    .orElseGet(() ->
-                            PrivateVersions.rebased(head, writes.rows(), account::checkpoint));
+                    .orElseGet(() -> {
+                        memory.reserve(savedBytes);
+                        savedBytes = 0;
+                        return PrivateVersions.rebased(head, writes.rows(), account::checkpoint);
+                    });
         }
     }
 
-    private static void requireAncestor(GraphVersion own, GraphVersion head) {
+    private static void requireAncestor(GraphVersion own, Commit.Lineage head) {
         if (!PrivateVersions.descends(head, own)) {
             throw conflict("the history of its branch");
         }
@@ -273,6 +280,13 @@ public final class Workspace implements AutoCloseable {
     }
 
     private void accept(Draft.Executed<?> draft) {
+        if (writes.size() > 0 && !draft.changes().rows().isEmpty()) {
+            // to be combined, the rows of all statements become objects
+            memory.reserve(savedBytes + draft.saved());
+            savedBytes = 0;
+        } else {
+            savedBytes += draft.saved();
+        }
         writes.add(draft.changes());
         if (isSerializable) {
             reads.add(draft.changes().reads());
@@ -363,20 +377,25 @@ public final class Workspace implements AutoCloseable {
                                 branch,
                                 limit,
                                 _ -> {
-                                    if (!isSerializable) {
-                                        var _ =
-                                                snapshot(
-                                                        limit.deadline(),
-                                                        ResourceAccount.UNLIMITED);
-                                    } else if (isFirst.getAndSet(false)) {
-                                        requireAncestor(
-                                                current(),
-                                                head(limit.deadline(), ResourceAccount.UNLIMITED));
-                                    } else {
-                                        throw conflict("what was read");
-                                    }
+                                    prepareCommit(isFirst.getAndSet(false), limit.deadline());
                                     return attempt(signed, commit -> commit);
                                 }));
+    }
+
+    /**
+     * The commit checks for conflicts itself, so its first attempt does not move the private
+     * version to the head, which concurrent writers would all do in vain.
+     */
+    private void prepareCommit(boolean isFirst, Deadline deadline) {
+        if (isFirst) {
+            try (GraphView head = graph.view(new ViewAddress.Head(branch.name()))) {
+                requireAncestor(current(), head.lineage());
+            }
+        } else if (isSerializable) {
+            throw conflict("what was read");
+        } else {
+            var _ = snapshot(deadline, ResourceAccount.UNLIMITED);
+        }
     }
 
     /**
@@ -389,6 +408,7 @@ public final class Workspace implements AutoCloseable {
                         new Statement(signature.text(), read),
                         branch.name(),
                         current().schema().version(),
+                        current().epoch(),
                         writes.rows(),
                         author.message(),
                         author.actor(),

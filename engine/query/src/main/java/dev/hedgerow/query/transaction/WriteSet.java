@@ -10,6 +10,7 @@ import dev.hedgerow.graph.Statement.ReadSet;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class WriteSet {
     /** One change for each entity, from its committed state to its last one. */
     private final Map<EntityKey, Change> rows = new LinkedHashMap<>();
+
+    /** In place of these, the changes of the only statement that has some. They can be millions. */
+    private List<Change> only = List.of();
+
+    private final Set<String> types = new LinkedHashSet<>();
 
     private final Set<EntityKey> touched = new LinkedHashSet<>();
     private final Set<EntityKey.NodeKey> deleted = new LinkedHashSet<>();
@@ -51,14 +56,43 @@ final class WriteSet {
 
     void add(WritableVersion.Changes changes) {
         touched.addAll(changes.touched());
+        if (size() == 0) {
+            only = changes.rows();
+        } else if (!changes.rows().isEmpty()) {
+            List.of(only, changes.rows())
+                    .forEach(all ->
+                            all.forEach(each -> rows.merge(each.key(), each, WriteSet::combined)));
+            only = List.of();
+        }
         for (Change change : changes.rows()) {
-            rows.merge(change.key(), change, WriteSet::combined);
-            touched.add(change.key());
+            types.add(change.key().type());
+            if (!hasRandomId(change)) {
+                touched.add(change.key());
+            }
             linked.addAll(newEnds(change));
             if (change instanceof Change.OfNode node && node.kind() == Change.Kind.DELETED) {
                 deleted.add(node.key());
             }
         }
+    }
+
+    /** Whether it creates an entity of an open graph that no other transaction can name. */
+    private static boolean hasRandomId(Change change) {
+        return change.kind() == Change.Kind.INSERTED
+                && switch (change) {
+                    case Change.OfNode node ->
+                            node.after()
+                                    .filter(each -> isAnonymous(each.type(), each.values()))
+                                    .isPresent();
+                    case Change.OfEdge edge ->
+                            edge.after()
+                                    .filter(each -> isAnonymous(each.type(), each.values()))
+                                    .isPresent();
+                };
+    }
+
+    private static boolean isAnonymous(EntityType type, Map<Integer, Object> values) {
+        return OpenRow.isOpen(type) && !values.containsKey(OpenRow.IDENTITY);
     }
 
     /** Null if the second change undoes the first. */
@@ -85,20 +119,20 @@ final class WriteSet {
 
     /** Whether no entity was touched. */
     boolean isEmpty() {
-        return touched.isEmpty();
+        return touched.isEmpty() && types.isEmpty();
     }
 
     int size() {
-        return rows.size();
+        return rows.size() + only.size();
     }
 
     List<Change> rows() {
-        return List.copyOf(rows.values());
+        return rows.isEmpty() ? only : List.copyOf(rows.values());
     }
 
     /** The names of the types that change. */
     Set<String> types() {
-        return rows.keySet().stream().map(EntityKey::type).collect(Collectors.toSet());
+        return Set.copyOf(types);
     }
 
     /**

@@ -48,6 +48,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Loads the rows of files into a branch as one commit. A small load is an ordinary transaction. A
@@ -107,6 +108,7 @@ public final class Loader {
                         (_, _) -> {});
         RowMapper rowMapper = graphContext.rows(write.schemaVersion());
         try (var input = new Input(request, Optional.of(write.statement()), rowMapper, false)) {
+            input.epoch = OptionalLong.of(write.epoch());
             write.changes().forEach(input::add);
             return write(input);
         } catch (Committer.SchemaChanged moved) {
@@ -217,6 +219,7 @@ public final class Loader {
         private final MessageDigest digest = IdempotencyRecord.newDigest();
         private final RowPrefetcher ahead;
         private final List<Row> kept = new ArrayList<>();
+        private OptionalLong epoch = OptionalLong.empty();
         private long count;
         private boolean large;
 
@@ -308,7 +311,8 @@ public final class Loader {
                                             request.branch(), each.text()))
                             .orElseGet(digest::digest),
                     TransactionOptions.TIMEOUT_MAX,
-                    statement.map(Statement::reads));
+                    statement.map(Statement::reads),
+                    epoch);
         }
 
         @Override

@@ -113,7 +113,8 @@ public final class RowIdentities {
     }
 
     private Optional<OpenRow> derive(EntityType type, OpenRow row, List<List<Object>> ends) {
-        List<String> unique = OpenRow.identity(type, row.labels(), row.properties());
+        List<String> unique =
+                OpenRow.identity(rows.of(type).constraints(), row.labels(), row.properties());
         var named =
                 new OpenRow(
                         row.id(),

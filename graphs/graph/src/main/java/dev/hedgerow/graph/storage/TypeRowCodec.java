@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Constraint;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.KeyCodec;
+import dev.hedgerow.schema.LabelRule;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowCheck;
@@ -13,9 +14,12 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -34,6 +38,8 @@ public final class TypeRowCodec {
     private final RowCodec codec;
     private final List<Constraint.Unique> uniques;
     private final List<Constraint.Index> indexes;
+    private final List<LabelRule> constraints;
+    private final Map<String, Set<String>> indexedByLabel = new HashMap<>();
 
     public TypeRowCodec(EntityType type) {
         this.type = type;
@@ -44,6 +50,24 @@ public final class TypeRowCodec {
                 type.shape().indexes().stream()
                         .filter(index -> index.isOrdered(type.shape()))
                         .toList();
+        this.constraints = OpenRow.constraints(type);
+        type.constraints().stream()
+                .flatMap(each -> each.labelRule().stream())
+                .filter(rule -> rule.kind().hasIndex())
+                .forEach(rule ->
+                        indexedByLabel
+                                .computeIfAbsent(rule.label(), _ -> new LinkedHashSet<>())
+                                .addAll(rule.properties()));
+    }
+
+    /** See {@link OpenRow#constraints}. */
+    public List<LabelRule> constraints() {
+        return constraints;
+    }
+
+    /** The properties of an open graph by which queries can seek within a label. */
+    public Set<String> indexed(String label) {
+        return indexedByLabel.getOrDefault(label, Set.of());
     }
 
     public EntityType type() {
@@ -166,7 +190,9 @@ public final class TypeRowCodec {
      * apply.
      */
     public List<Violation> violations(@Nullable Map<Integer, Object> values, String place) {
-        return values != null && isOpen() ? OpenRow.of(values).violations(type, place) : List.of();
+        return values != null && isOpen()
+                ? OpenRow.of(values).violations(constraints, place)
+                : List.of();
     }
 
     /** The values of a row in a unique constraint, for messages. */
@@ -196,6 +222,33 @@ public final class TypeRowCodec {
             text.add("`%s` (%s)".formatted(properties.get(i).name(), values.get(i)));
         }
         return text.toString();
+    }
+
+    /** Whether an update leaves alone all that the constraint names, so that its entry stays. */
+    public boolean keeps(
+            Constraint.Unique unique,
+            @Nullable Map<Integer, Object> before,
+            @Nullable Map<Integer, Object> after) {
+        if (before == null || after == null) {
+            return false;
+        }
+        Optional<LabelRule> rule = unique.columns().rule();
+        if (rule.isEmpty()) {
+            return agree(before, after, unique.columns().properties());
+        }
+        OpenRow old = OpenRow.of(before);
+        OpenRow now = OpenRow.of(after);
+        return old.labels().equals(now.labels())
+                && agree(old.properties(), now.properties(), rule.get().properties());
+    }
+
+    private static <K> boolean agree(Map<K, Object> one, Map<K, Object> other, List<K> keys) {
+        for (K key : keys) {
+            if (!Objects.equals(one.get(key), other.get(key))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The entry in the constraint; empty if one of the values is null. */

@@ -6,9 +6,11 @@ import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -23,6 +25,9 @@ public final class ChangeSet {
     private final Map<Ref, StagedEntity> staged = new LinkedHashMap<>();
     private final Map<NodeRef, Set<EdgeRef>> incident = new LinkedHashMap<>();
 
+    /** Not yet in {@link #incident}, which most requests never ask. */
+    private final List<EdgeRef> unindexed = new ArrayList<>();
+
     public ChangeSet(Schema schema) {
         this.schema = schema;
     }
@@ -34,6 +39,7 @@ public final class ChangeSet {
         private final @Nullable Map<Integer, Object> before;
         private final CommitTimestamp version;
         private @Nullable Map<Integer, Object> after;
+        private boolean isChanged;
 
         private StagedEntity(
                 Ref ref,
@@ -82,7 +88,7 @@ public final class ChangeSet {
         }
 
         public boolean isChanged() {
-            return !Objects.equals(before, after);
+            return isChanged;
         }
 
         public Change.Kind kind() {
@@ -106,9 +112,9 @@ public final class ChangeSet {
 
     public void set(StagedEntity entry, @Nullable Map<Integer, Object> after) {
         entry.after = after;
+        entry.isChanged = !Objects.equals(entry.before, after);
         if (after != null && entry.ref instanceof EdgeRef edge) {
-            incident.computeIfAbsent(from(edge), _ -> new LinkedHashSet<>()).add(edge);
-            incident.computeIfAbsent(to(edge), _ -> new LinkedHashSet<>()).add(edge);
+            unindexed.add(edge);
         }
     }
 
@@ -118,6 +124,11 @@ public final class ChangeSet {
 
     /** The edges of the node that the request wrote. */
     Set<EdgeRef> written(NodeRef node) {
+        for (EdgeRef edge : unindexed) {
+            incident.computeIfAbsent(from(edge), _ -> new LinkedHashSet<>()).add(edge);
+            incident.computeIfAbsent(to(edge), _ -> new LinkedHashSet<>()).add(edge);
+        }
+        unindexed.clear();
         return incident.getOrDefault(node, Set.of());
     }
 

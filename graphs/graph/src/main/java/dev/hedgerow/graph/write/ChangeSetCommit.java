@@ -66,8 +66,7 @@ public final class ChangeSetCommit {
             rowMapper.all().stream()
                     .filter(TypeRowCodec::isOpen)
                     .forEach(type ->
-                            LabelConflicts.write(
-                                    tx, branchOverlay.space(), type.type(), changeSet));
+                            LabelConflicts.write(tx, branchOverlay.space(), type, changeSet));
         }
         if (always || !writer.changed().isEmpty()) {
             CommitCodec.write(tx, branchOverlay.space(), head, writer.counts(), writer.changed());

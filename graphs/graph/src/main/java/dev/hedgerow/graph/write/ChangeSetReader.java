@@ -1,5 +1,8 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -18,16 +21,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the branch with the change set applied. Each node and edge is read from the store once. */
+/**
+ * Reads the branch with the change set applied. Each node and edge is read from the store at most
+ * once.
+ */
 public final class ChangeSetReader {
     private static final int EDGE_PAGE = 256;
 
     private final BranchOverlay branchOverlay;
     private final ChangeSet changeSet;
     private final RowMapper rowMapper;
+    private final Premises premises;
     private final Map<NodeRef, Boolean> present = new HashMap<>();
 
     public ChangeSetReader(BranchOverlay branchOverlay, ChangeSet changeSet, RowMapper rowMapper) {
+        this(branchOverlay, changeSet, rowMapper, Premises.NONE);
+    }
+
+    ChangeSetReader(
+            BranchOverlay branchOverlay,
+            ChangeSet changeSet,
+            RowMapper rowMapper,
+            Premises premises) {
+        this.premises = premises;
         this.branchOverlay = branchOverlay;
         this.changeSet = changeSet;
         this.rowMapper = rowMapper;
@@ -47,6 +63,37 @@ public final class ChangeSetReader {
                         place,
                         rowMapper.values(ref, stored.get().value()),
                         TypeRowCodec.version(stored.get()));
+    }
+
+    /**
+     * The same for a row. Only the columns of open graphs have exactly what is stored, without
+     * computed vectors.
+     */
+    StagedEntity take(TypedRow row) {
+        Change change = row.content().computed().orElse(null);
+        if (change == null
+                || !rowMapper.schema().isOpen()
+                || changeSet.find(row.ref()) != null
+                || !premises.holdFor(row.ref())) {
+            return take(row.ref(), row.place());
+        }
+        Optional<Map<Integer, Object>> before =
+                switch (change) {
+                    case Change.OfNode node -> node.before().map(Node::values);
+                    case Change.OfEdge edge -> edge.before().map(Edge::values);
+                };
+        return changeSet.stage(row.ref(), row.place(), before.orElse(null), CommitTimestamp.ZERO);
+    }
+
+    /**
+     * Whether the end of a new edge exists after the change. A statement connects only nodes that
+     * it sees.
+     */
+    boolean isEnd(NodeRef node) {
+        if (changeSet.find(node) == null && !present.containsKey(node) && premises.holdFor(node)) {
+            present.put(node, true);
+        }
+        return exists(node);
     }
 
     private Optional<Entry> stored(Ref ref) {
@@ -114,6 +161,10 @@ public final class ChangeSetReader {
     /** All edges of the node, stored or changed. Adds them to the change set. */
     public Set<EdgeRef> edgesOf(NodeRef node) {
         var edges = new LinkedHashSet<EdgeRef>(changeSet.written(node));
+        if (premises.holdForEdgesOf(node)) {
+            // a statement deletes the edges of a node before it
+            return edges;
+        }
         for (EdgeType type : rowMapper.schema().edges()) {
             if (type.from().number() == node.type()) {
                 for (Entry entry :

@@ -7,12 +7,14 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The properties of a commit without its rows: branch, message, actor and conditions.
  *
  * @param digest of the whole request, by which a reused idempotency key is found out
  * @param reads what the rows were computed from
+ * @param epoch of the version on which a statement has computed the rows as changes
  */
 public record CommitRequest(
         String branch,
@@ -22,7 +24,8 @@ public record CommitRequest(
         Optional<IdempotencyKey> idempotencyKey,
         byte[] digest,
         Duration timeout,
-        Optional<ReadSet> reads) {
+        Optional<ReadSet> reads,
+        OptionalLong epoch) {
     static final int MESSAGE_MAX = 4_096;
     static final int ACTOR_MAX = 256;
 

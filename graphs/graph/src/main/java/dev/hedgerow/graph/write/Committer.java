@@ -9,8 +9,10 @@ import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
+import dev.hedgerow.graph.storage.ErasedRows;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.storage.WriteRejected;
@@ -25,7 +27,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -187,11 +191,9 @@ public final class Committer {
         BranchOverlay branchOverlay = layers(tx, branch, typed);
         request.ifHead().ifPresent(requested -> checkHead(tx, branch, branchOverlay, requested));
         RowMapper rowMapper = graphContext.rows(branch);
-        request.reads()
-                .ifPresent(
-                        reads -> ReadCheck.check(tx, graphContext.id(), branch, rowMapper, reads));
+        Premises premises = checkReads(tx, branch, request, typed);
         var changeSet = new ChangeSet(rowMapper.schema());
-        var reader = new ChangeSetReader(branchOverlay, changeSet, rowMapper);
+        var reader = new ChangeSetReader(branchOverlay, changeSet, rowMapper, premises);
         Violations violations = typed.violations().fresh();
         var rowApplier = new RowApplier(changeSet, reader, rowMapper, violations);
         typed.list().forEach(rowApplier::apply);
@@ -217,6 +219,30 @@ public final class Committer {
                         : Optional.of(BranchOverlay.snapshot(graphContext.id(), branch, tx).head());
         tx.setIdempotentResult(new IdempotencyRecord(request.digest(), counts, unchanged).encode());
         return new Result(counts, unchanged);
+    }
+
+    private Premises checkReads(
+            Transaction tx, BranchRecord branch, CommitRequest request, TypedRows typed) {
+        if (request.reads().isEmpty()) {
+            return Premises.NONE;
+        }
+        var space = new BranchKeys(graphContext.id(), branch.number());
+        Consumer<Ref> depend =
+                typed.list().size() <= COARSE_ROWS
+                        ? ref -> tx.addReadConflict(space.row(ref))
+                        : _ -> {};
+        Premises premises =
+                ReadCheck.premises(
+                        tx,
+                        graphContext.id(),
+                        branch,
+                        graphContext.rows(branch),
+                        request.reads().get(),
+                        depend);
+        // an erasure removes rows and their traces in the log
+        return request.epoch().equals(OptionalLong.of(ErasedRows.epoch(tx, graphContext.id())))
+                ? premises
+                : Premises.NONE;
     }
 
     private BranchOverlay layers(Transaction tx, BranchRecord branch, TypedRows typed) {

@@ -59,7 +59,7 @@ public final class Constraints {
     private void endpoint(StagedEntity entry, EdgeRef edge, NodeRef node, boolean source) {
         // a stored edge has its ends, unless the same request deletes them
         boolean doubtful = entry.isNew() || changeSet.find(node) != null;
-        if (doubtful && !reader.exists(node)) {
+        if (doubtful && !reader.isEnd(node)) {
             violations.add(endMissing(entry.place(), rowMapper, edge, source));
         }
     }

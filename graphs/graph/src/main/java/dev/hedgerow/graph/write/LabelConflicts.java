@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.OpenValues;
@@ -9,9 +10,10 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Conflict keys for the labels and indexed values of an open graph, whose rows all have one type.
@@ -20,23 +22,27 @@ import java.util.stream.Stream;
  * bulk load conflicts with all of them.
  */
 final class LabelConflicts {
-    /** With more values, a writer names only their properties. */
+    /** Of further values, a writer names only the properties. */
     private static final int VALUES_MAX = 1_000;
 
     /** Stands for the number of an index; none has it. */
     private static final int PREFIX = 0;
+
+    private static final OpenRow ABSENT =
+            new OpenRow(new UUID(0, 0), List.of(), List.of(), OpenValues.ByName.EMPTY);
 
     private LabelConflicts() {}
 
     /**
      * @param scopes see {@code ReadSet.Search.ByLabels}
      */
-    static void read(Transaction tx, BranchKeys space, EntityType type, Set<List<String>> scopes) {
-        Set<List<String>> indexed = indexed(type);
+    static void read(
+            Transaction tx, BranchKeys space, TypeRowCodec rows, Set<List<String>> scopes) {
+        EntityType type = rows.type();
         for (List<String> scope : scopes) {
             if (scope.isEmpty()) {
                 tx.addReadConflict(space.rows(type));
-            } else if (scope.size() > 1 && indexed.contains(scope.subList(0, 2))) {
+            } else if (scope.size() > 1 && rows.indexed(scope.get(0)).contains(scope.get(1))) {
                 tx.addReadConflict(key(space, type, scope));
                 tx.addReadConflict(key(space, type, scope.subList(0, 2)));
             } else {
@@ -47,52 +53,37 @@ final class LabelConflicts {
 
     /**
      * Names the labels that the changed rows of a type had or have, and the indexed values that
-     * they have now.
+     * they have got. A statement that has sought a value which a row keeps has read that row.
      */
-    static void write(Transaction tx, BranchKeys space, EntityType type, ChangeSet changeSet) {
-        Set<List<String>> indexed = indexed(type);
+    static void write(Transaction tx, BranchKeys space, TypeRowCodec rows, ChangeSet changeSet) {
         var labels = new LinkedHashSet<String>();
         var values = new LinkedHashSet<List<String>>();
         for (ChangeSet.StagedEntity entry : changeSet.all()) {
-            if (entry.ref().type() == type.number() && entry.isChanged()) {
-                Stream.ofNullable(entry.before())
-                        .forEach(row -> labels.addAll(OpenRow.of(row).labels()));
-                Stream.ofNullable(entry.after())
-                        .map(OpenRow::of)
-                        .forEach(row -> {
-                            labels.addAll(row.labels());
-                            for (String label :
-                                    indexed.isEmpty() ? List.<String>of() : row.labels()) {
-                                row.properties()
-                                        .forEach((name, value) -> {
-                                            if (indexed.contains(List.of(label, name))) {
-                                                values.add(
-                                                        List.of(
-                                                                label,
-                                                                name,
-                                                                OpenValues.canonical(value)));
-                                            }
-                                        });
-                            }
-                        });
+            if (entry.ref().type() == rows.type().number() && entry.isChanged()) {
+                OpenRow before = row(entry.before());
+                OpenRow after = row(entry.after());
+                labels.addAll(before.labels());
+                labels.addAll(after.labels());
+                for (String label : after.labels()) {
+                    OpenRow old = before.labels().contains(label) ? before : ABSENT;
+                    for (String name : rows.indexed(label)) {
+                        Object value = after.properties().get(name);
+                        if (value != null && !value.equals(old.properties().get(name))) {
+                            values.add(
+                                    values.size() < VALUES_MAX
+                                            ? List.of(label, name, OpenValues.canonical(value))
+                                            : List.of(label, name));
+                        }
+                    }
+                }
             }
         }
-        Stream.concat(
-                        labels.stream().map(List::of),
-                        values.stream()
-                                .map(each -> values.size() > VALUES_MAX ? each.subList(0, 2) : each)
-                                .distinct())
-                .forEach(scope -> tx.addWriteConflict(key(space, type, scope)));
+        labels.forEach(label -> tx.addWriteConflict(key(space, rows.type(), List.of(label))));
+        values.forEach(scope -> tx.addWriteConflict(key(space, rows.type(), scope)));
     }
 
-    /** The pairs of a label and a property with an index. */
-    private static Set<List<String>> indexed(EntityType type) {
-        return type.constraints().stream()
-                .flatMap(each -> each.labelRule().stream())
-                .filter(rule -> rule.kind().hasIndex())
-                .flatMap(
-                        rule -> rule.properties().stream().map(name -> List.of(rule.label(), name)))
-                .collect(Collectors.toSet());
+    private static OpenRow row(@Nullable Map<Integer, Object> values) {
+        return values == null ? ABSENT : OpenRow.of(values);
     }
 
     private static Key key(BranchKeys space, EntityType type, List<String> scope) {

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Optimistic concurrency control for statements: refuses a commit if a later one changed what its
@@ -46,6 +47,9 @@ import java.util.UUID;
 public final class ReadCheck {
     /** A larger read set is a read of all rows for the store, which bounds its conflict ranges. */
     private static final int CONFLICTS_MAX = 50_000;
+
+    /** After more changes of others, a commit reads all that it needs from the store. */
+    private static final int CHANGED_MAX = 10_000;
 
     private final CommitTimestamp at;
     private final RowMapper rowMapper;
@@ -87,6 +91,21 @@ public final class ReadCheck {
             BranchRecord branch,
             RowMapper rowMapper,
             ReadSet reads) {
+        var _ = premises(tx, graph, branch, rowMapper, reads, _ -> {});
+    }
+
+    /**
+     * Makes the {@link #check}, and returns what else the statement has seen that is still true.
+     *
+     * @param depend adds a row to the read set of the transaction
+     */
+    static Premises premises(
+            Transaction tx,
+            GraphId graph,
+            BranchRecord branch,
+            RowMapper rowMapper,
+            ReadSet reads,
+            Consumer<Ref> depend) {
         var check = new ReadCheck(reads, rowMapper);
         var space = new BranchKeys(graph, branch.number());
         if (reads.size() > CONFLICTS_MAX) {
@@ -101,12 +120,19 @@ public final class ReadCheck {
             // the statement read a deleted branch of the same name
             throw new WriteRejected(new WriteOutcome.Conflict(now.head(), List.of(), true));
         }
+        if (now.head().equals(check.at)) {
+            return new Premises(depend, Set.of(), check::hasAllEdges);
+        }
+        var since = new HashSet<Ref>();
         Set<String> changed = new HashSet<>();
         var _ =
                 History.eachChangedSince(
                         now,
                         check.at,
                         ref -> {
+                            if (since.size() < CHANGED_MAX) {
+                                since.add(ref);
+                            }
                             if (check.contains(ref) || check.isPhantom(now, ref)) {
                                 changed.add(rowMapper.key(ref).toString());
                             }
@@ -116,6 +142,20 @@ public final class ReadCheck {
             throw new WriteRejected(
                     new WriteOutcome.Conflict(now.head(), List.copyOf(changed), true));
         }
+        // retention removes the oldest entries of the log first
+        boolean isComplete =
+                since.size() < CHANGED_MAX && now.get(keys -> keys.commit(check.at)).isPresent();
+        return isComplete ? new Premises(depend, since, check::hasAllEdges) : Premises.NONE;
+    }
+
+    /** Whether the statement depends on all edges of a node. */
+    private boolean hasAllEdges(Ref.NodeRef node) {
+        return rowMapper.schema().isOpen()
+                && rowMapper.schema().edges().stream()
+                        .allMatch(type ->
+                                adjacencies.contains(new Adjacency(type.number(), node.key(), true))
+                                        && adjacencies.contains(
+                                                new Adjacency(type.number(), node.key(), false)));
     }
 
     private EntityType type(String name) {
@@ -152,7 +192,7 @@ public final class ReadCheck {
                 case ReadSet.Search.ByValue byValue -> depend(tx, space, byValue);
                 case ReadSet.Search.ByLabels byLabels ->
                         LabelConflicts.read(
-                                tx, space, rowMapper.of(search.type()).type(), byLabels.scopes());
+                                tx, space, rowMapper.of(search.type()), byLabels.scopes());
             }
         }
         for (Adjacency each : adjacencies) {

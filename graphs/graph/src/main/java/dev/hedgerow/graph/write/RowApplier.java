@@ -40,7 +40,7 @@ public final class RowApplier {
     }
 
     void apply(TypedRow row) {
-        StagedEntity entry = reader.take(row.ref(), row.place());
+        StagedEntity entry = reader.take(row);
         if (!row.ifVersion().map(requested -> matches(entry, requested)).orElse(true)) {
             outdated.add(rowMapper.key(row.ref()).toString());
             return;

@@ -189,7 +189,13 @@ public final class RowValidator {
                     add(
                             operation,
                             ref,
-                            new Content(operation, type.check(), place, values, Tuple.of()),
+                            new Content(
+                                    operation,
+                                    type.check(),
+                                    place,
+                                    values,
+                                    Tuple.of(),
+                                    Optional.of(change)),
                             Optional.empty());
             case RowCheck.Refused(List<Violation> refused) -> refused.forEach(violations::add);
         }
@@ -355,7 +361,14 @@ public final class RowValidator {
         RowCheck check = rowMapper.of(type).check();
         return switch (check.check(raw, place, mode)) {
             case RowCheck.Row(Map<Integer, @Nullable Object> values) ->
-                    Optional.of(new Content(rowOperation, check, place, values, Tuple.of()));
+                    Optional.of(
+                            new Content(
+                                    rowOperation,
+                                    check,
+                                    place,
+                                    values,
+                                    Tuple.of(),
+                                    Optional.empty()));
             case RowCheck.Refused(List<Violation> refused) -> {
                 // problems of unknown properties come first, in the order of the row
                 var unknown =
@@ -408,10 +421,11 @@ public final class RowValidator {
             RowCheck check,
             String place,
             Map<Integer, @Nullable Object> given,
-            Tuple key)
+            Tuple key,
+            Optional<Change> computed)
             implements TypedRow.Content {
         Optional<Content> withKey(Optional<Tuple> key) {
-            return key.map(tuple -> new Content(op, check, place, given, tuple));
+            return key.map(tuple -> new Content(op, check, place, given, tuple, computed));
         }
 
         @Override

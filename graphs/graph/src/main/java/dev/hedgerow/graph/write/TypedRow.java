@@ -1,6 +1,7 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -27,6 +28,11 @@ public record TypedRow(
     public interface Content {
         /** The parsed values of the row, by number of the property; null clears the value. */
         Map<Integer, @Nullable Object> given();
+
+        /** The change from which the row was made, if a statement has computed it. */
+        default Optional<Change> computed() {
+            return Optional.empty();
+        }
 
         /** Applies the values to the stored ones. Null after a violation. */
         @Nullable Map<Integer, Object> onto(

@@ -52,6 +52,9 @@ public final class Uniqueness {
     }
 
     private void collect(StagedEntity entry, Constraint.Unique unique) {
+        if (rowMapper.of(entry.ref()).keeps(unique, entry.before(), entry.after())) {
+            return;
+        }
         Optional<Tuple> before =
                 rowMapper.of(entry.ref()).unique(unique, entry.ref(), entry.before());
         Optional<Tuple> after =

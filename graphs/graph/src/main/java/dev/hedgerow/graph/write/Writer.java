@@ -16,6 +16,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Parses the rows of write requests and commits them to a branch. */
 public final class Writer {
@@ -43,7 +44,8 @@ public final class Writer {
                         request.idempotencyKey(),
                         digest,
                         WRITE_TIMEOUT,
-                        request.statement().map(Statement::reads));
+                        request.statement().map(Statement::reads),
+                        OptionalLong.empty());
         for (int attempt = 0; attempt < SCHEMA_ATTEMPTS; attempt++) {
             try {
                 return committer.commit(commit, typed(request));

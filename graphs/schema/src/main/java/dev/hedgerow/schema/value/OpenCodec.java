@@ -17,9 +17,9 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ final class OpenCodec {
     }
 
     static OpenValues.ByName decode(Tuple stored) {
-        var properties = new TreeMap<String, Object>();
+        var properties = new LinkedHashMap<String, Object>();
         for (int i = 0; i < stored.size(); i += 2) {
             properties.put(stored.string(i), value(stored.get(i + 1)));
         }

@@ -35,7 +35,11 @@ import tools.jackson.databind.JsonNode;
 @Timeout(600)
 final class FeatureModelTest {
     private static final String SCHEMA =
-            "node P { k: String @key  mail: String @unique  name: String  v: I64 }\nedge Knows: P -> P";
+            "node P { k: String @key  mail: String @unique  name: String  v: I64  text: String? }\nedge Knows: P -> P";
+
+    /** Versions of a row with it are stored as deltas. */
+    private static final String LARGE = "large ".repeat(200);
+
     private static final String PEOPLE =
             "MATCH (p:P) RETURN p.k, p.mail, p.name, p.v, COUNT { (p)-[:Knows]->(p) }";
 
@@ -165,8 +169,8 @@ final class FeatureModelTest {
             return run(branch, match + "DETACH DELETE p").get("commit").asString();
         }
         String values =
-                "{k: '%s', mail: '%s', name: '%s', v: %d}"
-                        .formatted(k, next.mail(), next.name(), next.v());
+                "{k: '%s', mail: '%s', name: '%s', v: %d, text: '%s'}"
+                        .formatted(k, next.mail(), next.name(), next.v(), LARGE);
         JsonNode written =
                 run(
                         branch,

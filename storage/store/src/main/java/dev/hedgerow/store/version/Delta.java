@@ -30,6 +30,7 @@ final class Delta {
     private static final int STEP_BYTES = 3 * Integer.BYTES;
     private static final int HEAD = 18;
     private static final int BLOCK = 16;
+    private static final int STEPS_BEFORE_SEEK = 3;
 
     private Delta() {}
 
@@ -141,8 +142,18 @@ final class Delta {
 
     /** Moves the cursor to a version that must exist, and returns what is stored there. */
     static byte[] read(Storage.Cursor at, byte[] version) {
-        seek(at, version);
+        // a base is often one of the next versions
+        for (int step = 0; step < STEPS_BEFORE_SEEK && isBefore(at, version); step++) {
+            at.next();
+        }
+        if (!at.valid() || !Arrays.equals(at.key(), version)) {
+            seek(at, version);
+        }
         return at.value();
+    }
+
+    private static boolean isBefore(Storage.Cursor at, byte[] version) {
+        return at.valid() && Arrays.compareUnsigned(at.key(), version) < 0;
     }
 
     private static void seek(Storage.Cursor at, byte[] version) {

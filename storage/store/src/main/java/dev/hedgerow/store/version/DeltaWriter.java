@@ -187,7 +187,9 @@ public final class DeltaWriter {
         }
 
         private boolean isOnKey() {
-            return at.valid() && StorageFormat.sameKey(at.key(), first);
+            return at.valid()
+                    && StorageFormat.isData(at.key())
+                    && StorageFormat.sameKey(at.key(), first);
         }
 
         private boolean isWhole() {

@@ -73,6 +73,9 @@ final class DeltaWriterTest {
         try (var place = kind.place();
                 var storage = place.storage()) {
             var writer = new DeltaWriter(storage, loads);
+            var beforeAllVersions = new Batch();
+            beforeAllVersions.put(StorageFormat.PROBE, new byte[0]);
+            writer.append(beforeAllVersions);
             for (int step = 0; step < Scale.of(4_000); step++) {
                 var batch = new Batch();
                 int action = model.size() < 10 ? 9 : random.nextInt(model.size() > 60 ? 3 : 10);

@@ -41,12 +41,15 @@ import java.util.function.Consumer;
 final class ErasureClients {
     private static final String SECRET = "secret";
     private static final String WITH =
-            "node P { name: String @key  n: I64?  mail: String? @unique  note: String? @index }\nedge Knows: P -> P";
+            "node P { name: String @key  n: I64?  text: String?  mail: String? @unique  note: String? @index }\nedge Knows: P -> P";
     private static final String WITHOUT = WITH.replace("mail: String? @unique", "");
     private static final Key STEP = new Subspace(100, "test").key("step");
     private static final SourceLocation PLACE = new SourceLocation("test", 1);
     private static final List<String> ERASURES = List.of("drop", "node");
     private static final int STEPS = 4;
+
+    /** Versions of a row with it are stored as deltas. */
+    private static final String LARGE = "large ".repeat(200);
 
     private final WorkloadStatistics.Counts counts = new WorkloadStatistics.Counts();
 
@@ -89,8 +92,17 @@ final class ErasureClients {
                             Map.of());
             List<Row> rows =
                     List.of(
-                            person(Map.of("name", "counter", "n", next, "mail", SECRET + i)),
-                            person(Map.of("name", SECRET, "note", SECRET + i)),
+                            person(
+                                    Map.of(
+                                            "name",
+                                            "counter",
+                                            "n",
+                                            next,
+                                            "mail",
+                                            SECRET + i,
+                                            "text",
+                                            LARGE)),
+                            person(Map.of("name", SECRET, "note", SECRET + i, "text", LARGE)),
                             knows);
             written.put(
                     graph.write(WriteRequest.of(Branch.MAIN, rows, "ann")).orThrow().commit(),

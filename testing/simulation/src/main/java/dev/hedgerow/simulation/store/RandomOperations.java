@@ -12,6 +12,9 @@ import java.util.SplittableRandom;
 
 /** Executes random reads and writes in a simulated transaction. */
 final class RandomOperations {
+    /** Versions of a row with it are stored as deltas. */
+    private static final String LARGE = "large ".repeat(200);
+
     private static final int STEPS_MAX = 8;
 
     private final SplittableRandom random;
@@ -100,6 +103,7 @@ final class RandomOperations {
                     tx.put(
                             BulkLoadStep.key(random.nextInt(2), random.nextInt(BulkLoadStep.ROWS)),
                             RandomTransaction.bytes(attempt));
+            case 8, 9 -> tx.put(mixed(), Tuple.of(attempt, LARGE, random.nextInt(100)));
             default -> tx.put(mixed(), Tuple.of(attempt, random.nextInt(100)));
         }
     }

@@ -1,0 +1,101 @@
+package dev.hedgerow.columns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.graph.Statement;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.simulationruntime.MemoryDisk;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Stores;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A commit believes its statement only about rows that nobody has changed since. */
+class PremisesTest {
+    private static final String LINK = "MATCH (a:A), (b:B) CREATE (a)-[:R]->(b)";
+
+    private final Environment environment = Environment.system();
+    private final Store store =
+            Stores.open(new MemoryDisk(environment.clock()).attach(), environment);
+    private final OpenStore open =
+            OpenStore.create(store, new GraphVersions(environment.clock(), 16 << 20), "g", "");
+
+    @BeforeEach
+    void fill() {
+        var _ = open.run("main", "CREATE (:A {n: 1}), (:B)");
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private WritableVersion.Changes draft(String cypher) {
+        var writable = new WritableVersion(open.version("main"), environment);
+        var _ = TestEngine.rows(writable.data(), cypher);
+        return writable.finish();
+    }
+
+    /** Without a read set, so that only the validator stands between the rows and the store. */
+    private WriteOutcome commit(WritableVersion.Changes changes, CommitTimestamp at, long epoch) {
+        var reads = new Statement.ReadSet(at, Set.of(), List.of(), List.of(), List.of());
+        return open.graph()
+                .commit(
+                        new Statement.Write(
+                                new Statement("", reads),
+                                "main",
+                                changes.version().schema().version(),
+                                epoch,
+                                changes.rows(),
+                                "",
+                                "ann",
+                                Optional.empty()));
+    }
+
+    private WriteOutcome commit(WritableVersion.Changes changes) {
+        return commit(changes, changes.version().commit(), changes.version().epoch());
+    }
+
+    @Test
+    void endThatWasUpdatedGetsItsRelationship() {
+        var link = draft(LINK);
+        var _ = open.run("main", "MATCH (a:A) SET a.n = 2");
+
+        assertThat(commit(link)).isInstanceOf(WriteOutcome.Committed.class);
+    }
+
+    @Test
+    void rowThatWasDeletedIsNeitherLinkedNorUpdated() {
+        var link = draft(LINK);
+        var update = draft("MATCH (a:A) SET a.n = 2");
+        var _ = open.run("main", "MATCH (a:A) DELETE a");
+
+        assertThat(List.of(commit(link), commit(update)))
+                .hasOnlyElementsOfType(WriteOutcome.Rejected.class);
+    }
+
+    @Test
+    void deletedNodeLosesARelationshipThatItsStatementHasNotSeen() {
+        var deletion = draft("MATCH (a:A) DELETE a");
+        var _ = open.run("main", LINK);
+
+        assertThat(commit(deletion).orThrow().counts().total()).isEqualTo(2);
+    }
+
+    /** After an erasure the log does not name the row, as if the statement had run later. */
+    @Test
+    void statementOfAnotherEpochIsNotBelieved() {
+        var update = draft("MATCH (a:A) SET a.n = 2");
+        var _ = open.run("main", "MATCH (a:A) DELETE a");
+
+        assertThat(commit(update, open.graph().head("main"), update.version().epoch() + 1))
+                .isInstanceOf(WriteOutcome.Rejected.class);
+    }
+}
