@@ -106,7 +106,7 @@ public interface ResourceAccount {
     static HedgerowException exceeded(long max) {
         return HedgerowException.of(
                 Failure.LIMIT_EXCEEDED,
-                "The request needs more than %,d MiB of memory: process less data at a time, or raise HEDGEROW_HEAP"
+                "The request needs more than %,d MiB of memory: process less data at a time (a change with CALL … IN TRANSACTIONS), or raise HEDGEROW_HEAP"
                         .formatted(max >> 20),
                 Map.of("bytes", max));
     }

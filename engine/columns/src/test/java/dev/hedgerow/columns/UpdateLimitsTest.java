@@ -9,6 +9,8 @@ import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
+import dev.hedgerow.cypher.TestEngine;
+import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -121,8 +124,33 @@ class UpdateLimitsTest {
             run(text, new WritableVersion(open.version("main"), environment).data(), 2 << 20);
         }
         GraphData data = new WritableVersion(open.version("main"), environment).data();
-        assertThatThrownBy(() -> run("MATCH (n) SET n.flag = true", data, 500_000))
+        assertThatThrownBy(() -> run("MATCH (n) CREATE (:B {e: n.e})", data, 500_000))
                 .hasMessageContaining("needs more than");
+    }
+
+    /** An open graph can drop the old values, but must know that it has them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DETACH DELETE n", "SET n:B", "REMOVE n:A"})
+    void oldValuesOfAnEntityAreCharged(String change) {
+        var open =
+                OpenStore.create(
+                        store,
+                        new GraphVersions(environment.clock(), MEMORY),
+                        "g" + change.length(),
+                        "");
+        var _ =
+                open.run(
+                        "main",
+                        "UNWIND range(1, 100) AS x CREATE (:A {e: [i IN range(1, 1536) | i * 0.5]})");
+        GraphData data = new WritableVersion(open.version("main"), environment).data();
+
+        Writes writes =
+                new Cypher(environment)
+                        .prepare("MATCH (n) " + change, data)
+                        .execute(data, Map.of(), TestEngine.LIMITS, _ -> true)
+                        .writes();
+
+        assertThat(writes.bytes()).isGreaterThan(100 * 1536 * 4);
     }
 
     @Test

@@ -14,6 +14,14 @@ public interface GraphWriter {
      */
     default void begin(Runnable check) {}
 
+    /** Promises that the statement sets no property or label of an entity after its creation. */
+    default void expectNoAssignments() {}
+
+    /** The properties of an entity, which a change of it keeps in memory; none if it is deleted. */
+    default Map<String, Object> held(boolean isNode, long number) {
+        return Map.of();
+    }
+
     /**
      * Moves the buffered changes into the graph's compact form, if that frees their memory.
      *

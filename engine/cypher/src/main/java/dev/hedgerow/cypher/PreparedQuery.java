@@ -235,6 +235,9 @@ public final class PreparedQuery {
         Budget budget = budget(limits);
         var context = new CallContext(graph, budget, environment.clock(), environment.random());
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
+        graph.writer()
+                .filter(_ -> !planned.plan().assigns())
+                .ifPresent(GraphWriter::expectNoAssignments);
         var execution = new Execution(graph, parameters, context, planned.layout());
         Profile profile = isProfiled() ? new Profile(environment.clock()) : null;
         if (profile != null) {

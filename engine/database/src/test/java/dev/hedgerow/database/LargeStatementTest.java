@@ -46,12 +46,27 @@ class LargeStatementTest {
         try (var db = Database.open(folder, SMALL)) {
             Session graph = db.createGraph("g");
             graph.run("CREATE CONSTRAINT FOR (n:N) REQUIRE n.i IS UNIQUE");
-            graph.run("UNWIND range(1, 5000) AS i CREATE (n:N) SET n.i = i");
+            graph.run("UNWIND range(1, 5000) AS i CREATE (n {i: -i}) SET n:N, n.i = i");
             var first = column(graph, ids, "id");
             graph.run("MATCH (n) DELETE n");
             graph.run("UNWIND range(1, 5000) AS i CREATE (:N {i: i})");
 
             assertThat(column(graph, ids, "id")).isEqualTo(first);
+        }
+    }
+
+    @Test
+    void changeBesideAnEmbeddingCostsOnlyItsOwnValues() {
+        try (var db = Database.open(folder, SMALL)) {
+            Session graph = db.createGraph("g");
+            for (int i = 0; i < 4; i++) {
+                graph.run(
+                        "WITH [x IN range(1, 1536) | x * 0.1] AS e UNWIND range(1, 200) AS i CREATE (:N {i: 0, e: e})");
+            }
+            graph.run(
+                    "MATCH (n) WITH collect(n) AS every UNWIND range(1, 5) AS k UNWIND every AS n SET n.i = n.i + 1");
+
+            assertThat(column(graph, SUMS, "sums")).containsExactly(List.of(800L, 4_000L, 0L));
         }
     }
 }

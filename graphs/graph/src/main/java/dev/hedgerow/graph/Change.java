@@ -13,6 +13,14 @@ public sealed interface Change {
 
     EntityKey key();
 
+    /** The values by number before the change; empty for an insert, and in the feed. */
+    default Optional<Map<Integer, Object>> oldValues() {
+        return switch (this) {
+            case OfNode node -> node.before().map(Node::values);
+            case OfEdge edge -> edge.before().map(Edge::values);
+        };
+    }
+
     /**
      * The change between two states of an entity, given as values by number. At least one of them
      * exists.

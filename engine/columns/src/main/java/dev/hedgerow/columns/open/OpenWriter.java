@@ -31,6 +31,7 @@ final class OpenWriter implements GraphWriter {
     private final WrittenEntities written = new WrittenEntities();
     private OpenRow.@Nullable DerivedIds derived;
     private Runnable check = () -> {};
+    private boolean assigns = true;
 
     OpenWriter(WritableOpenGraph graph, Schema schema, Ids ids) {
         this.graph = graph;
@@ -124,21 +125,27 @@ final class OpenWriter implements GraphWriter {
                                 ofNodes ? schema.nodes().getFirst() : schema.edges().getFirst()));
     }
 
-    /** Not while a new entity lacks the unique values from which its id would be derived. */
+    @Override
+    public void expectNoAssignments() {
+        assigns = false;
+    }
+
+    @Override
+    public Map<String, Object> held(boolean isNode, long number) {
+        return table(isNode).exists((int) number)
+                ? table(isNode).entity((int) number).properties()
+                : Map.of();
+    }
+
+    /** Not while a new entity can still get the unique values from which its id is derived. */
     @Override
     public boolean compact() {
         for (boolean isNode : List.of(true, false)) {
-            for (OpenEntity each : table(isNode).changed().values()) {
-                if (each.id() == null
-                        && constraints(isNode).stream()
-                                .anyMatch(rule ->
-                                        rule.kind().isUnique()
-                                                && each.labels().contains(rule.label())
-                                                && !each.properties()
-                                                        .keySet()
-                                                        .containsAll(rule.properties()))) {
-                    return false;
-                }
+            if (assigns
+                    && constraints(isNode).stream().anyMatch(rule -> rule.kind().isUnique())
+                    && table(isNode).changed().values().stream()
+                            .anyMatch(each -> each.id() == null)) {
+                return false;
             }
         }
         var _ = graph.apply();

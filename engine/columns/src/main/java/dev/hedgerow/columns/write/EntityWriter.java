@@ -45,6 +45,12 @@ final class EntityWriter implements GraphWriter {
     }
 
     @Override
+    public Map<String, Object> held(boolean isNode, long number) {
+        PendingEntity entity = isNode ? graph.node(number) : graph.relationship(number);
+        return entity.isDeleted() ? Map.of() : entity.properties();
+    }
+
+    @Override
     public boolean storesMaps() {
         return true;
     }

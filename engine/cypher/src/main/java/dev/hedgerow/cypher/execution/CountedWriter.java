@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.FloatList;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,15 +30,15 @@ public final class CountedWriter implements GraphWriter {
     /** The same in columns: its id, its place in the index of ids, and in adjacency lists. */
     private static final int COMPACT_ENTITY = 96;
 
-    private static final int STEPS = 16;
+    /** Of a changed row: one in the private version, and one in the commit. */
+    private static final int COPIES = 2;
 
-    /** The bytes of a changed entity while it is buffered, and afterwards. */
-    private record Charge(long buffered, long compact) {}
+    private static final int STEPS = 16;
 
     private final GraphWriter writer;
     private final Budget budget;
-    private final Map<Long, Charge> nodes = new HashMap<>();
-    private final Map<Long, Charge> relationships = new HashMap<>();
+    private final Map<Long, Long> nodes = new HashMap<>();
+    private final Map<Long, Long> relationships = new HashMap<>();
 
     private final GraphData graph;
     private final Set<Long> deletedNodes = new HashSet<>();
@@ -53,6 +54,10 @@ public final class CountedWriter implements GraphWriter {
     private long reserved;
     private long saved;
     private long compactAt;
+
+    /** What the buffered changes will need in the compact form. */
+    private long compactBytes;
+
     private long changes;
     private long nodesCreated;
     private long relationshipsCreated;
@@ -84,8 +89,9 @@ public final class CountedWriter implements GraphWriter {
     }
 
     /** Counts assignments and removals, which a new map of all properties does not show. */
-    public void countProperties(int count) {
+    public void countProperties(int count, Collection<Object> assigned) {
         propertiesSet += count;
+        compactBytes += bytes(assigned);
     }
 
     /** Whether this run has deleted the node. */
@@ -96,15 +102,15 @@ public final class CountedWriter implements GraphWriter {
     private long createdNode(long node, Set<String> labels, Map<String, Object> properties) {
         nodesCreated++;
         labelsAdded += labels.size();
-        propertiesSet += properties.size();
-        count(nodes, node, properties);
+        countProperties(properties.size(), properties.values());
+        count(nodes, node, properties, COPIES);
         return node;
     }
 
     private long createdRelationship(long relationship, Map<String, Object> properties) {
         relationshipsCreated++;
-        propertiesSet += properties.size();
-        count(relationships, relationship, properties);
+        countProperties(properties.size(), properties.values());
+        count(relationships, relationship, properties, COPIES);
         return relationship;
     }
 
@@ -146,40 +152,59 @@ public final class CountedWriter implements GraphWriter {
         budget.step(STEPS);
     }
 
-    /** Counts the present state of an entity instead of the one before. */
-    private void count(Map<Long, Charge> entities, long number, Map<String, Object> properties) {
-        change();
-        long bytes = ENTITY + 2 * ValueSizes.of(Map.of());
-        long compact = COMPACT_ENTITY;
-        for (Object value : properties.values()) {
-            long size = ValueSizes.of(value);
-            compact += size;
-            // once in the private version, and once in the commit
-            bytes += 2 * (ValueSizes.ENTRY + size);
+    private static long bytes(Collection<Object> values) {
+        long bytes = 0;
+        for (Object value : values) {
+            bytes += ValueSizes.of(value);
         }
-        Charge before = entities.put(number, new Charge(bytes, compact));
-        reserve(before == null ? bytes : bytes - before.buffered());
+        return bytes;
+    }
+
+    /** Counts an entity whose properties are buffered without a change. */
+    private void hold(Map<Long, Long> entities, long number, Map<String, Object> properties) {
+        if (entities.containsKey(number)) {
+            change();
+        } else {
+            count(entities, number, properties, 1);
+        }
+    }
+
+    /** Counts the present state of an entity instead of the one before. */
+    private void count(
+            Map<Long, Long> entities, long number, Map<String, Object> properties, int copies) {
+        change();
+        long bytes =
+                ENTITY
+                        + copies
+                                * (ValueSizes.of(Map.of())
+                                        + (long) ValueSizes.ENTRY * properties.size()
+                                        + bytes(properties.values()));
+        Long before = entities.put(number, bytes);
+        compactBytes += before == null ? COMPACT_ENTITY : 0;
+        reserve(before == null ? bytes : bytes - before);
         if (reserved > compactAt) {
             compactBuffers();
         }
     }
 
-    private void reserve(long more) {
-        budget.reserve(more);
-        reserved += more;
-    }
-
     private void compactBuffers() {
         if (writer.compact()) {
-            long freed =
+            long buffered =
                     Stream.concat(nodes.values().stream(), relationships.values().stream())
-                            .mapToLong(each -> each.buffered() - each.compact())
+                            .mapToLong(Long::longValue)
                             .sum();
+            long freed = Math.max(0, buffered - compactBytes);
             reserve(-freed);
             saved += freed;
+            compactBytes = 0;
             List.of(nodes, relationships, created).forEach(Map::clear);
         }
         compactAt = reserved + budget.bufferBytes();
+    }
+
+    private void reserve(long more) {
+        budget.reserve(more);
+        reserved += more;
     }
 
     private void addMerged(List<Object> pattern) {
@@ -234,43 +259,45 @@ public final class CountedWriter implements GraphWriter {
     public void setNodeProperties(long node, Map<String, Object> given) {
         Map<String, Object> properties = packed(given);
         writer.setNodeProperties(node, properties);
-        count(nodes, node, properties);
+        count(nodes, node, properties, COPIES);
     }
 
     @Override
     public void setRelationshipProperties(long relationship, Map<String, Object> given) {
         Map<String, Object> properties = packed(given);
         writer.setRelationshipProperties(relationship, properties);
-        count(relationships, relationship, properties);
+        count(relationships, relationship, properties, COPIES);
     }
 
     @Override
     public void addLabels(long node, Set<String> labels) {
-        change();
         int before = graph.labels(node).size();
         writer.addLabels(node, labels);
+        hold(nodes, node, writer.held(true, node));
         labelsAdded += graph.labels(node).size() - before;
     }
 
     @Override
     public void removeLabels(long node, Set<String> labels) {
-        change();
         int before = graph.labels(node).size();
         writer.removeLabels(node, labels);
+        hold(nodes, node, writer.held(true, node));
         labelsRemoved += before - graph.labels(node).size();
     }
 
     @Override
     public void deleteNode(long node) {
+        Map<String, Object> held = writer.held(true, node);
         writer.deleteNode(node);
         deletedNodes.add(node);
-        count(nodes, node, Map.of());
+        hold(nodes, node, held);
     }
 
     @Override
     public void deleteRelationship(long relationship) {
+        Map<String, Object> held = writer.held(false, relationship);
         writer.deleteRelationship(relationship);
         deletedRelationships.add(relationship);
-        count(relationships, relationship, Map.of());
+        hold(relationships, relationship, held);
     }
 }

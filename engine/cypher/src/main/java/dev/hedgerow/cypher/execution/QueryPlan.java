@@ -30,6 +30,11 @@ public record QueryPlan(List<Pipeline> parts, boolean distinct, List<Column> col
         return parts.stream().anyMatch(Pipeline::isUpdate);
     }
 
+    /** See {@link Step#assigns}. */
+    public boolean assigns() {
+        return parts.stream().flatMap(each -> each.steps().stream()).anyMatch(Step::assigns);
+    }
+
     /** Creates the operators of all parts. */
     public Operator operator(ArgumentRow argument, Execution execution) {
         if (parts.size() == 1 && !distinct) {

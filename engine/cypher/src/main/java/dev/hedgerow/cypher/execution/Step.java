@@ -18,6 +18,11 @@ public interface Step {
         return false;
     }
 
+    /** Whether it can set a property or a label of an entity that exists. */
+    default boolean assigns() {
+        return isUpdate();
+    }
+
     /** Whether its rows are new ones, without the slots of the subquery's argument row. */
     default boolean dropsArguments() {
         return false;

@@ -21,6 +21,11 @@ public record Create(Creation creation) implements Step {
     }
 
     @Override
+    public boolean assigns() {
+        return false;
+    }
+
+    @Override
     public boolean isUpdate() {
         return true;
     }

@@ -45,6 +45,11 @@ public record Delete(boolean detach, List<CompiledExpression> entities) implemen
     }
 
     @Override
+    public boolean assigns() {
+        return false;
+    }
+
+    @Override
     public boolean isUpdate() {
         return true;
     }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Properties that a statement writes. */
@@ -57,8 +58,15 @@ public final class PropertyMaps {
             count += each.getValue() != null || properties.containsKey(each.getKey()) ? 1 : 0;
             put(execution, properties, each.getKey(), each.getValue());
         }
+        execution
+                .writer()
+                .countProperties(
+                        count,
+                        assigned.keySet().stream()
+                                .map(properties::get)
+                                .filter(Objects::nonNull)
+                                .toList());
         write(execution, entity, properties);
-        execution.writer().countProperties(count);
     }
 
     /** Sets a property; null removes it. */

@@ -202,7 +202,7 @@ public final class Budget {
         if (bytes > bytesMax) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time."
+                    "The query needs more than %,d MiB for lists, paths and changes. Process less data at a time (a change with CALL … IN TRANSACTIONS)."
                             .formatted(bytesMax >> 20),
                     Map.of("bytes", bytesMax));
         }

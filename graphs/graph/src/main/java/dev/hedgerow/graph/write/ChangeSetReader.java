@@ -1,8 +1,6 @@
 package dev.hedgerow.graph.write;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Edge;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
@@ -77,12 +75,8 @@ public final class ChangeSetReader {
                 || !premises.holdFor(row.ref())) {
             return take(row.ref(), row.place());
         }
-        Optional<Map<Integer, Object>> before =
-                switch (change) {
-                    case Change.OfNode node -> node.before().map(Node::values);
-                    case Change.OfEdge edge -> edge.before().map(Edge::values);
-                };
-        return changeSet.stage(row.ref(), row.place(), before.orElse(null), CommitTimestamp.ZERO);
+        return changeSet.stage(
+                row.ref(), row.place(), change.oldValues().orElse(null), CommitTimestamp.ZERO);
     }
 
     /**

@@ -406,7 +406,14 @@ public final class RowValidator {
         }
         if (!taken) {
             bytes += KEYS * (KEY_BYTES + Sizes.of(ref.tuple()));
-            bytes += Sizes.of(content.given().values());
+            // the old values of a change stay in memory too
+            bytes +=
+                    Math.max(
+                            Sizes.of(content.given().values()),
+                            content.computed()
+                                    .flatMap(Change::oldValues)
+                                    .map(Sizes::of)
+                                    .orElse(0L));
         }
         typed.add(new TypedRow(rowOperation, ref, content.place(), version, content));
     }

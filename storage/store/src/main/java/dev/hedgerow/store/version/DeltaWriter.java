@@ -8,6 +8,7 @@ import dev.hedgerow.store.log.StorageFormat;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
@@ -32,14 +33,16 @@ public final class DeltaWriter {
     /** The store reads its own subspaces, below this number, from the log and from raw cursors. */
     private static final int FIRST_SUBSPACE = 16;
 
+    /** Garbage collection lets commits go on after it has encoded values of this size. */
     private static final long GARBAGE_PART_BYTES = 8 << 20;
+
     private static final byte[] NO_ROOM = {};
 
     private final Storage storage;
     private final BulkLoadRegistry loads;
 
     /** Held from the first look at stored versions until the batch is written. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock(true);
 
     public DeltaWriter(Storage storage, BulkLoadRegistry loads) {
         this.storage = storage;
@@ -50,7 +53,7 @@ public final class DeltaWriter {
     public void append(Batch batch) {
         Predicate<Batch.Write> isLarge = write -> isVersion(write) && isLargeValue(write);
         if (batch.writes().stream().anyMatch(isLarge)) {
-            write(batch, (_, _) -> {}, isLarge, Long.MAX_VALUE);
+            write(batch, isLarge, Long.MAX_VALUE);
         } else {
             storage.write(batch);
         }
@@ -62,12 +65,18 @@ public final class DeltaWriter {
      * @param edits adds these changes, from a view that garbage collection does not change
      */
     public void edit(Batch batch, BiConsumer<Storage.Cursor, Batch> edits) {
-        write(batch, edits, DeltaWriter::isVersion, Long.MAX_VALUE);
+        lock.lock();
+        try (var at = storage.cursor()) {
+            edits.accept(at, batch);
+            write(batch, DeltaWriter::isVersion, Long.MAX_VALUE);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Writes a batch of garbage collection, atomically for each key. */
     public void collect(Batch garbage) {
-        write(garbage, (_, _) -> {}, DeltaWriter::isVersion, GARBAGE_PART_BYTES);
+        write(garbage, DeltaWriter::isVersion, GARBAGE_PART_BYTES);
     }
 
     private static boolean isVersion(Batch.Write write) {
@@ -81,36 +90,34 @@ public final class DeltaWriter {
                 && !StorageFormat.isLoaded(value);
     }
 
-    private void write(
-            Batch batch,
-            BiConsumer<Storage.Cursor, Batch> edits,
-            Predicate<Batch.Write> matters,
-            long partBytes) {
-        lock.lock();
-        try (var at = storage.cursor()) {
-            edits.accept(at, batch);
-            var left = new TreeMap<byte[], Batch.Write>(Arrays::compareUnsigned);
-            batch.writes().stream().filter(matters).forEach(each -> left.put(each.key(), each));
-            var out = new Batch();
-            long bytes = 0;
-            while (!left.isEmpty()) {
-                var ofKey = new ArrayDeque<Batch.Write>();
-                do {
-                    ofKey.push(left.pollFirstEntry().getValue());
-                } while (!left.isEmpty()
-                        && StorageFormat.sameKey(left.firstKey(), ofKey.getFirst().key()));
-                bytes += new History(at, ofKey, out).write();
-                if (bytes > partBytes) {
-                    storage.write(out);
-                    out = new Batch();
-                    bytes = 0;
+    private void write(Batch batch, Predicate<Batch.Write> matters, long partBytes) {
+        var left = new TreeMap<byte[], Batch.Write>(Arrays::compareUnsigned);
+        batch.writes().stream().filter(matters).forEach(each -> left.put(each.key(), each));
+        do {
+            lock.lock();
+            try (var at = storage.cursor()) {
+                var out = new Batch();
+                for (long bytes = 0; bytes < partBytes && !left.isEmpty(); ) {
+                    bytes += new History(at, takeKey(left), out).write();
                 }
+                if (left.isEmpty()) {
+                    batch.writes().stream().filter(matters.negate()).forEach(out::add);
+                }
+                storage.write(out);
+            } finally {
+                lock.unlock();
             }
-            batch.writes().stream().filter(matters.negate()).forEach(out::add);
-            storage.write(out);
-        } finally {
-            lock.unlock();
-        }
+        } while (!left.isEmpty());
+    }
+
+    /** Removes the writes of the first key, and returns them, the oldest first. */
+    private static Deque<Batch.Write> takeKey(NavigableMap<byte[], Batch.Write> writes) {
+        var ofKey = new ArrayDeque<Batch.Write>();
+        do {
+            ofKey.push(writes.pollFirstEntry().getValue());
+        } while (!writes.isEmpty()
+                && StorageFormat.sameKey(writes.firstKey(), ofKey.getFirst().key()));
+        return ofKey;
     }
 
     /**
@@ -247,7 +254,7 @@ public final class DeltaWriter {
                 isBroken = true;
             }
             out.put(key, delta == null ? value : delta);
-            bytes += (delta == null ? value : delta).length;
+            bytes += value.length;
         }
 
         private byte[] value(Base of) {

@@ -19,6 +19,8 @@ import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.load.LoadRecord;
 import dev.hedgerow.store.log.StorageFormat;
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +30,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 
 final class DeltaWriterTest {
     private static final Subspace SPACE = new Subspace(100, "test");
@@ -161,6 +165,42 @@ final class DeltaWriterTest {
                 assertThat(store.versions().usage(keys).history()).isZero();
             }
         }
+    }
+
+    /** A commit with a large value waits for one such part. */
+    @Test
+    void garbageCollectionEncodesDeltasAgainInParts() {
+        var writes = new AtomicInteger();
+        try (var place = StoreKind.MEMORY.place();
+                var storage = place.storage()) {
+            InvocationHandler counter =
+                    (_, method, arguments) -> {
+                        writes.addAndGet(method.getName().equals("write") ? 1 : 0);
+                        return method.invoke(storage, arguments);
+                    };
+            var writer =
+                    new DeltaWriter(
+                            (Storage)
+                                    Proxy.newProxyInstance(
+                                            Storage.class.getClassLoader(),
+                                            new Class<?>[] {Storage.class},
+                                            counter),
+                            new BulkLoadRegistry());
+            var bases = new Batch();
+            for (int key = 0; key < 100; key++) {
+                var versions = new Batch();
+                for (int stamp = 1; stamp <= 60; stamp++) {
+                    versions.put(
+                            StorageFormat.versioned(SPACE.key(key), new CommitTimestamp(stamp)),
+                            StorageFormat.value(row()));
+                }
+                writer.append(versions);
+                bases.delete(versions.writes().getFirst().key());
+            }
+            writes.set(0);
+            writer.collect(bases);
+        }
+        assertThat(writes).hasValue(3);
     }
 
     private static void assertReads(Store store, byte[] row) {
