@@ -28,7 +28,6 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
     private static final Map<String, String> HEAP = Map.of("HEDGEROW_HEAP", "2g");
     private static final String SETTINGS =
             """
-            server.bolt.listen_address=127.0.0.1:%d
             server.bolt.enabled=true
             server.memory.pagecache.size=1g
             dbms.security.auth_enabled=false
@@ -77,7 +76,9 @@ record BoltBench(String python, Optional<Path> neo4j, Optional<Path> before, Lis
     }
 
     private Process startNeo4j(Path home, int port) throws IOException {
-        Files.writeString(home.resolve("neo4j.conf"), SETTINGS.formatted(port));
+        Files.writeString(
+                home.resolve("neo4j.conf"),
+                SETTINGS + "server.bolt.listen_address=127.0.0.1:" + port);
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

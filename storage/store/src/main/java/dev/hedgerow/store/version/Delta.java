@@ -98,7 +98,7 @@ final class Delta {
 
     private static int slot(ByteBuffer in, int at, int[] blocks) {
         long bits = (in.getLong(at) * 0x9e3779b97f4a7c15L + in.getLong(at + Long.BYTES));
-        return (int) ((bits ^ (bits >>> 32)) * 0xbf58476d1ce4e5b9L >>> 40) & (blocks.length - 1);
+        return (int) (((bits ^ (bits >>> 32)) * 0xbf58476d1ce4e5b9L) >>> 40) & (blocks.length - 1);
     }
 
     private static int common(byte[] value, int at, byte[] base, int from) {
