@@ -26,6 +26,7 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.Environment;
@@ -60,9 +61,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares random histories with a model: a DAG of commits with complete states, merged like git's
@@ -81,9 +81,19 @@ class MergeModelTest {
 
     private final long seed = Seeds.next();
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void mergesAgreeWithTheModel(boolean large) {
+    @Test
+    void mergesAgreeWithTheModel() {
+        play(false);
+    }
+
+    /** {@code MergeEquivalenceTest} compares them with the others in every run. */
+    @Test
+    @LongTier
+    void mergesAsBulkLoadsAgreeWithTheModel() {
+        play(true);
+    }
+
+    private void play(boolean large) {
         var random = new Random(seed);
         var limits = new LoadRequest.Limits(folder, large ? -1 : 15 << 20, 2_000);
         var options = StoreOptions.DEFAULT.withRetention(Duration.ZERO);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.compatibility.StreamFixture.Change;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /** The streams client of the AWS SDK for Java against the packaged node. */
 @Timeout(300)
-@SystemTier
+@LongTier
 final class StreamsTest {
     @TempDir static Path folder;
     private static Node node;

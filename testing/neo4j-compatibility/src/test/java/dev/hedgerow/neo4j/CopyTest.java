@@ -3,7 +3,7 @@ package dev.hedgerow.neo4j;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Query;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.packagednode.PackagedCommand.Result;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code import bolt://…} and {@code graph convert}. The source is a graph of the same node. */
 @Timeout(300)
-@SystemTier
+@LongTier
 final class CopyTest {
     private static final String VALUES =
             "{i: 1, f: 1.0, d: date('2024-02-29'), at: datetime('2024-10-27T02:30+01:00[Europe/Oslo]'), far: date('+99999-12-31'), utc: datetime('2024-01-01T00:00Z'), p: duration('P1M2DT3S'), where: point({x: 1, y: 2}), none: [], all: ['a']}";
