@@ -112,7 +112,8 @@ signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job inh
 try:
     graph = db.create_graph("g")
     print("open")
-    graph.query("UNWIND range(1, 1000000000000) AS i RETURN count(i) AS endless", timeout=300)
+    pairs = "UNWIND range(1, 1000000) AS a UNWIND range(1, 1000000) AS b"
+    graph.query(pairs + " RETURN max(a + b) AS endless", timeout=300)
 except KeyboardInterrupt:
     print(graph.query("RETURN 0").scalar())
     sys.stdin.read()
