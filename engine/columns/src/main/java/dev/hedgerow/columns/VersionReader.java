@@ -169,7 +169,7 @@ final class VersionReader {
             Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, Files target) {
         ChunkFile file = base.file();
         ChunkFile into =
-                file == null || file.isMostlyObsolete() ? target.folder().create(graph.id()) : file;
+                file != null && file.takesMoreChunks() ? file : target.folder().create(graph.id());
         return inFile(graph, lineage, tables, into);
     }
 

@@ -215,13 +215,14 @@ class SnapshotTest {
 
     @Test
     void fileInAnotherFormatIsNotUsed() {
-        Path file = file(head());
+        ChunkFile written = Objects.requireNonNull(head().file());
+        Path file = written.path();
         ChunkFile opened = ChunkFile.open(file, new ChunkCache(SMALL));
         ByteBuffer directory = opened.readDirectory();
         var changed = new byte[directory.remaining()];
         directory.get(changed);
         changed[Integer.BYTES - 1]++;
-        opened.writeDirectory(changed);
+        written.writeDirectory(changed);
         restart();
         assertThat(file(head())).isNotEqualTo(file);
         assertThatHeadEqualsTheStore();

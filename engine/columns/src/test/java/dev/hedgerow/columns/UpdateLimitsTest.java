@@ -7,10 +7,13 @@ import com.sun.management.ThreadMXBean;
 import dev.hedgerow.cypher.CheckClock;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.QueryLimits;
+import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.TestEngine;
 import dev.hedgerow.cypher.Writes;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,6 +48,7 @@ class UpdateLimitsTest {
             """
             node Item { id: I64 @key  value: I64?  text: String? }
             node Note { value: I64? }
+            node Text { id: I64 @key  body: String  v: Vector(2)? @embed("body") }
             edge Next: Item -> Item @multi { value: I64? }
             """;
 
@@ -151,6 +156,56 @@ class UpdateLimitsTest {
                         .writes();
 
         assertThat(writes.bytes()).isGreaterThan(100 * 1536 * 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UNWIND range(1, 300) AS x MERGE (i:Item {id: x % 70}) ON MATCH SET i.value = x",
+                "UNWIND range(1, 300) AS x CREATE (i:Item {id: x})-[r:Next]->(i) SET r.value = x WITH * WHERE x % 3 = 0 DETACH DELETE i",
+                "UNWIND range(1, 300) AS x CREATE (i:Item {id: x}) DELETE i CREATE (:Item {id: x, value: 1})",
+                "UNWIND range(1, 300) AS x CREATE (t:Text {id: x, body: 'a'}) SET t.v = [1, 2] WITH t SET t.body = 'b'",
+            })
+    void typedChangesAreTheSameWhenTheyAreCompacted(String text) {
+        var changes = new ArrayList<List<String>>();
+        for (SpillSpace spill : List.of(SpillSpace.NONE, new MemorySpill(MemorySpill.ALWAYS))) {
+            var writable = new WritableVersion(version, environment);
+            new Cypher(environment)
+                    .prepare(text, writable.data())
+                    .run(writable.data(), Map.of(), TestEngine.LIMITS.spillingTo(spill), _ -> true);
+            // the ids of relationships are random
+            changes.add(
+                    writable.finish().rows().stream()
+                            .map(each ->
+                                    switch (each) {
+                                        case Change.OfNode node -> node.toString();
+                                        case Change.OfEdge edge ->
+                                                edge.key().from()
+                                                        + " "
+                                                        + edge.after().orElseThrow().values();
+                                    })
+                            .toList());
+        }
+        assertThat(changes.getLast()).isNotEmpty().isEqualTo(changes.getFirst());
+    }
+
+    @Test
+    @Timeout(30)
+    void changesOfParallelRelationshipsTakeLinearTime() {
+        var writable = new WritableVersion(version, environment);
+        run(
+                "CREATE (a:Item {id: 0}) WITH a UNWIND range(1, 100000) AS x CREATE (a)-[:Next]->(a)",
+                writable.data(),
+                MEMORY);
+        assertThat(writable.finish().rows().size()).isEqualTo(100_001);
+    }
+
+    @Test
+    void typedChangesNeedLittleMemoryEach() {
+        run(
+                "UNWIND range(1, 20000) AS x CREATE (:Item {id: x, value: x})",
+                new WritableVersion(version, environment).data(),
+                12 << 20);
     }
 
     @Test

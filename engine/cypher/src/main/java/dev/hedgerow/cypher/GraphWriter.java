@@ -31,6 +31,14 @@ public interface GraphWriter {
         return false;
     }
 
+    /**
+     * What a changed entity still needs after that, without its properties: its id, and its place
+     * in indexes.
+     */
+    default int compactEntityBytes() {
+        return 96;
+    }
+
     /** Whether properties can be maps, and lists of lists. */
     default boolean storesMaps() {
         return false;

@@ -182,7 +182,7 @@ final class ReplicaStore implements Store {
                     new RowSorter(
                             coordinator instanceof ClusterCoordinator cluster
                                     ? cluster.replicated(files)
-                                    : files,
+                                    : replica.withDeltas(files),
                             environment.threads(),
                             options.loadPartBytes(),
                             ranges.size());

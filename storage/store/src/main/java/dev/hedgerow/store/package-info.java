@@ -52,7 +52,7 @@
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  01 value, or 00 for a deletion
  * 01 [4 B subspace][tuple] 00 01 [8 B ~load's stamp]  02 value, or 03 for a deletion, of a load
  * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  05 value, or 06, then [8 B load's stamp]: imported
- * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  07 and a value as a {@code Delta}
+ * 01 [4 B subspace][tuple] 00 01 [8 B ~commit stamp]  07 (08 in a load) and a {@code Delta}
  * </pre>
  *
  * <p>Tombstone ranges can be missing. They are deleted before a put into one of them; {@code

@@ -5,8 +5,10 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.zip.CRC32C;
 
@@ -23,6 +25,7 @@ public final class ChunkFile {
 
     private final Path path;
     private final ChunkCache cache;
+    private final boolean isOwn;
 
     /** Open until no version refers to this object. */
     private final FileChannel channel;
@@ -41,33 +44,34 @@ public final class ChunkFile {
         this.channel = channel;
         this.written = size;
         this.complete = size;
+        this.isOwn = size == 0;
     }
 
     /**
-     * Creates an empty file.
+     * Creates an empty file; empty if the path is taken.
      *
      * @throws HedgerowException DISK_FULL, INPUT_OUTPUT
      */
-    public static ChunkFile create(Path path, ChunkCache cache) {
+    public static Optional<ChunkFile> create(Path path, ChunkCache cache) {
         try {
             FileChannel channel =
                     FileChannel.open(
                             path,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.TRUNCATE_EXISTING,
+                            StandardOpenOption.CREATE_NEW,
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE);
-            return new ChunkFile(path, cache, channel, 0);
+            return Optional.of(new ChunkFile(path, cache, channel, 0));
+        } catch (FileAlreadyExistsException _) {
+            return Optional.empty();
         } catch (IOException e) {
             throw failed(e, path);
         }
     }
 
-    /** Opens a file that has a directory. */
+    /** Opens a file that has a directory, for reading: its creator can still append. */
     public static ChunkFile open(Path path, ChunkCache cache) {
         try {
-            FileChannel channel =
-                    FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
             return new ChunkFile(path, cache, channel, channel.size());
         } catch (IOException e) {
             throw failed(e, path);
@@ -92,9 +96,11 @@ public final class ChunkFile {
         return damaged;
     }
 
-    /** Whether most chunks are probably not used any more, because others replaced them. */
-    public boolean isMostlyObsolete() {
-        return complete > 0 && size() > 3 * complete;
+    /**
+     * Not if it was opened, or if most chunks are probably obsolete because others replaced them.
+     */
+    public boolean takesMoreChunks() {
+        return isOwn && (complete == 0 || size() <= 3 * complete);
     }
 
     public Path path() {

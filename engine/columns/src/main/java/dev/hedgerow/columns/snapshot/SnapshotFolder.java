@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -79,8 +80,14 @@ public final class SnapshotFolder {
                     present.subList(Math.min(FILES_MAX - 1, present.size()), present.size())) {
                 Files.deleteIfExists(old);
             }
+            // versions of several branches can spill at once
             long next = present.isEmpty() ? 1 : number(present.getFirst()) + 1;
-            return ChunkFile.create(files.resolve(Long.toString(next)), cache);
+            return LongStream.iterate(next, number -> number + 1)
+                    .mapToObj(
+                            number -> ChunkFile.create(files.resolve(Long.toString(number)), cache))
+                    .flatMap(Optional::stream)
+                    .findFirst()
+                    .orElseThrow();
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "The directory %s for graphs could not be used".formatted(files));

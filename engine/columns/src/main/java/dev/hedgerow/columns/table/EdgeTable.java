@@ -9,6 +9,7 @@ import dev.hedgerow.schema.EdgeType;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,21 +76,17 @@ public record EdgeTable(
                 .toList();
     }
 
-    /** The row of a relationship, or -1. It searches the shorter of the lists of both nodes. */
-    int find(Adjacency out, Adjacency in, int source, int target, List<Object> key) {
-        List<Column> identity = keyColumns();
-        return out.degree(source) <= in.degree(target)
-                ? out.find(
-                        source,
-                        (row, node) -> node == target && NodeTable.matches(identity, row, key))
-                : in.find(
-                        target,
-                        (row, node) -> node == source && NodeTable.matches(identity, row, key));
+    /** Searches the shorter of the lists of both nodes. */
+    int find(int source, int target, IntPredicate test) {
+        return outgoing.degree(source) <= incoming.degree(target)
+                ? outgoing.find(source, (row, node) -> node == target && test.test(row))
+                : incoming.find(target, (row, node) -> node == source && test.test(row));
     }
 
     /** The row of a relationship between the nodes of two rows, or -1. */
     public int find(int source, int target, List<Object> key) {
-        return find(outgoing, incoming, source, target, key);
+        List<Column> identity = keyColumns();
+        return find(source, target, row -> NodeTable.matches(identity, row, key));
     }
 
     /**

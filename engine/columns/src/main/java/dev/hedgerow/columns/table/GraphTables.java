@@ -7,6 +7,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.Schema;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -59,13 +60,11 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
     }
 
     /** The row of a relationship in the table of its type, or -1. */
-    public int find(EntityKey.EdgeKey key) {
+    public int find(EntityKey.EdgeKey key, Function<EdgeTable, EdgeFinder> finders) {
         EdgeTable table = edges.get(edgeType(key.type()));
         int source = find(new EntityKey.NodeKey(table.type().from().name(), key.from()));
         int target = find(new EntityKey.NodeKey(table.type().to().name(), key.to()));
-        return source < 0 || target < 0
-                ? -1
-                : table.find(table.outgoing(), table.incoming(), source, target, key.key());
+        return finders.apply(table).find(source, target, key.key());
     }
 
     /** The identity of a relationship, with values of the graph. */

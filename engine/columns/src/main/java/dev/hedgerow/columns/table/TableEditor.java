@@ -123,6 +123,7 @@ final class TableEditor {
         var columns = new ColumnChanges(old.type().shape(), old.columns(), old.ids(), check);
         Adjacency.Editor outgoing = old.outgoing().edit();
         Adjacency.Editor incoming = old.incoming().edit();
+        var finder = new EdgeFinder(old);
         var sources = new TreeMap<Integer, Integer>();
         var targets = new TreeMap<Integer, Integer>();
         Rows rows = old.rows();
@@ -130,15 +131,7 @@ final class TableEditor {
             step();
             int oldSource = ends.oldSource().find(change.key().from());
             int oldTarget = ends.oldTarget().find(change.key().to());
-            int row =
-                    oldSource < 0 || oldTarget < 0
-                            ? -1
-                            : old.find(
-                                    old.outgoing(),
-                                    old.incoming(),
-                                    oldSource,
-                                    oldTarget,
-                                    change.key().key());
+            int row = finder.find(oldSource, oldTarget, change.key().key());
             int source = ends.source().find(change.key().from());
             int target = ends.target().find(change.key().to());
             // a node that was deleted and inserted again may have another row

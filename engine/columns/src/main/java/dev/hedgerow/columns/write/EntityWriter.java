@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class EntityWriter implements GraphWriter {
     private final WritableGraph graph;
     private final Ids ids;
+    private boolean assigns = true;
 
     EntityWriter(WritableGraph graph, Ids ids) {
         this.graph = graph;
@@ -48,6 +49,27 @@ final class EntityWriter implements GraphWriter {
     public Map<String, Object> held(boolean isNode, long number) {
         PendingEntity entity = isNode ? graph.node(number) : graph.relationship(number);
         return entity.isDeleted() ? Map.of() : entity.properties();
+    }
+
+    @Override
+    public void expectNoAssignments() {
+        assigns = false;
+    }
+
+    /** Not while a later assignment of a text would drop a vector that the statement has given. */
+    @Override
+    public boolean compact() {
+        if (assigns && graph.pending().entities().anyMatch(PendingEntity::hasNewVector)) {
+            return false;
+        }
+        graph.compact();
+        return true;
+    }
+
+    /** Its key also stays an object. */
+    @Override
+    public int compactEntityBytes() {
+        return 288;
     }
 
     @Override
@@ -137,7 +159,7 @@ final class EntityWriter implements GraphWriter {
                         nodeKey(source),
                         nodeKey(target),
                         generated ? List.of(ids.body()) : key(type, values));
-        if (exists(key, source, target)) {
+        if (!generated && exists(key, source, target)) {
             throw PropertyChanges.refused(
                     key.toString(),
                     "exists already",

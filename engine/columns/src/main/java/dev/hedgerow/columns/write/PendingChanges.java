@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +70,10 @@ final class PendingChanges {
 
     boolean isEmpty() {
         return nodes.isEmpty() && relationships.isEmpty();
+    }
+
+    Stream<PendingEntity> entities() {
+        return Stream.concat(nodes.values().stream(), relationships.values().stream());
     }
 
     @Nullable PendingEntity node(long number) {

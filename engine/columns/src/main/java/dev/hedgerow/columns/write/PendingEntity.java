@@ -77,6 +77,16 @@ final class PendingEntity {
         return new PendingEntity(key, type, created, next, deleted, origin);
     }
 
+    /** Whether the statement has given a vector that would otherwise be computed. */
+    @SuppressWarnings("ReferenceEquality") // as above
+    boolean hasNewVector() {
+        return type.shape().computedVectors().stream()
+                .map(each -> each.vector().number())
+                .anyMatch(vector ->
+                        values.containsKey(vector)
+                                && values.get(vector) != origin.values().get(vector));
+    }
+
     PendingEntity withoutRow() {
         return new PendingEntity(key, type, created, values, true, origin);
     }

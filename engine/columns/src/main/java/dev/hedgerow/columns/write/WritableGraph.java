@@ -43,6 +43,7 @@ public final class WritableGraph implements WritableTables {
     private PendingChanges pending;
     private Runnable check = () -> {};
     private boolean finished;
+    private boolean isCompact;
 
     public WritableGraph(GraphTables base, SearchIndexes.OfGraph indexes, Ids ids) {
         this.indexes = indexes;
@@ -63,7 +64,8 @@ public final class WritableGraph implements WritableTables {
 
     @Override
     public List<Change> changes() {
-        return new ChangedRows(base, tables).changes(changed);
+        var rows = new ChangedRows(base, tables);
+        return isCompact ? rows.onDemand(changed) : rows.changes(changed);
     }
 
     @Override
@@ -115,6 +117,12 @@ public final class WritableGraph implements WritableTables {
             pending = new PendingChanges(tables);
         }
         return data;
+    }
+
+    /** Leaves the changes only in the columns. */
+    void compact() {
+        var _ = apply();
+        isCompact = true;
     }
 
     /** The number of a node, or {@link #NONE}. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ChunkFileTest {
     @Test
     void interruptOfOneThreadLeavesTheFileOpen(@TempDir Path folder) {
-        var file = ChunkFile.create(folder.resolve("graph"), new ChunkCache(1 << 20));
+        var file = ChunkFile.create(folder.resolve("graph"), new ChunkCache(1 << 20)).orElseThrow();
         Thread.currentThread().interrupt();
         try {
             file.writeDirectory(new byte[] {1});
@@ -22,5 +22,18 @@ final class ChunkFileTest {
         file.writeDirectory(new byte[] {2});
 
         assertThat(file.readDirectory()).isEqualTo(ByteBuffer.wrap(new byte[] {2}));
+    }
+
+    /** Two writers would each append at what they take for the end. */
+    @Test
+    void fileHasOneWriter(@TempDir Path folder) {
+        var cache = new ChunkCache(1 << 20);
+        var file = ChunkFile.create(folder.resolve("graph"), cache).orElseThrow();
+        file.writeDirectory(new byte[] {1});
+
+        assertThat(ChunkFile.create(file.path(), cache)).isEmpty();
+        assertThat(ChunkFile.open(file.path(), cache).takesMoreChunks()).isFalse();
+        assertThat(file.takesMoreChunks()).isTrue();
+        assertThat(file.readDirectory()).isEqualTo(ByteBuffer.wrap(new byte[] {1}));
     }
 }

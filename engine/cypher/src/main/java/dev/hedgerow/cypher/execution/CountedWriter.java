@@ -27,9 +27,6 @@ public final class CountedWriter implements GraphWriter {
      */
     private static final int ENTITY = 400;
 
-    /** The same in columns: its id, its place in the index of ids, and in adjacency lists. */
-    private static final int COMPACT_ENTITY = 96;
-
     /** Of a changed row: one in the private version, and one in the commit. */
     private static final int COPIES = 2;
 
@@ -180,7 +177,7 @@ public final class CountedWriter implements GraphWriter {
                                         + (long) ValueSizes.ENTRY * properties.size()
                                         + bytes(properties.values()));
         Long before = entities.put(number, bytes);
-        compactBytes += before == null ? COMPACT_ENTITY : 0;
+        compactBytes += before == null ? writer.compactEntityBytes() : 0;
         reserve(before == null ? bytes : bytes - before);
         if (reserved > compactAt) {
             compactBuffers();

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -62,6 +63,8 @@ public final class JsonBodies {
                         // else each line of a result would be a chunk and a system call
                         .disable(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
                         .addMixIn(Violation.class, OptionalFix.class)
+                        .addMixIn(Query.class, ParameterReader.OfRequest.class)
+                        .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
                         .changeDefaultPropertyInclusion(
                                 i -> i.withValueInclusion(JsonInclude.Include.NON_ABSENT))
                         .build();

@@ -50,7 +50,9 @@ public final class StorageFormat {
     private static final byte IMPORTED_DELETED = 6;
 
     /** Only in the storage: a value as its difference from an older version. */
-    public static final byte DELTA = 7;
+    private static final byte DELTA = 7;
+
+    private static final byte LOADED_DELTA = 8;
 
     private static final byte DATA = 1;
     public static final int SUFFIX = 10;
@@ -149,7 +151,20 @@ public final class StorageFormat {
 
     /** Whether the first byte of the value marks a row of a load. */
     public static boolean isLoaded(byte kind) {
-        return kind == LOADED || kind == LOADED_DELETED[0] || isImported(kind);
+        return kind == LOADED
+                || kind == LOADED_DELTA
+                || kind == LOADED_DELETED[0]
+                || isImported(kind);
+    }
+
+    /** Whether the first byte of the value marks a difference from an older version. */
+    public static boolean isDelta(byte kind) {
+        return kind == DELTA || kind == LOADED_DELTA;
+    }
+
+    /** The first byte of a delta that stands for a value with this one. */
+    public static byte deltaKind(byte kind) {
+        return kind == LOADED ? LOADED_DELTA : DELTA;
     }
 
     public static boolean isEdit(byte[] stored) {

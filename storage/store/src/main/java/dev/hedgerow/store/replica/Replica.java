@@ -3,6 +3,7 @@ package dev.hedgerow.store.replica;
 import dev.hedgerow.consensus.LogPosition;
 import dev.hedgerow.consensus.RaftGroups;
 import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -235,6 +236,11 @@ public final class Replica implements AutoCloseable {
                     batch,
                     (at, all) -> edits.forEach(edit -> VersionEdit.apply(edit, at, loads, all)));
         }
+    }
+
+    /** Lets the updates of a bulk load become deltas. */
+    public BulkIngest withDeltas(BulkIngest files) {
+        return versions.beside(files);
     }
 
     /** Writes a batch of garbage collection. */

@@ -118,7 +118,7 @@ final class BatchScan implements EntryBatches {
      */
     private boolean take(int begin, int end, long version) {
         int kind = entryBatch.copyValue(at, end);
-        if (kind == StorageFormat.DELTA) {
+        if (kind != EntryBatch.NO_ROOM && StorageFormat.isDelta((byte) kind)) {
             kind = entryBatch.copyValue(Delta.resolve(at), end);
         }
         if (kind == EntryBatch.NO_ROOM) {

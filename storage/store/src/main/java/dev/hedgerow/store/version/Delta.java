@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Compression", 2000).
  *
  * <pre>
- * 07 [8 B stamp of the base][1 B ordinal][4 B length][4 B CRC-32C]
+ * [07, or 08 in a load][8 B stamp of the base][1 B ordinal][4 B length][4 B CRC-32C]
  *    ([4 B n][n literal bytes][4 B offset in the base][4 B length])…
  * </pre>
  *
@@ -51,7 +51,8 @@ final class Delta {
     /** Null if the delta would have more than {@code bytesMax}. */
     static byte @Nullable [] encode(
             byte[] value, byte[] base, CommitTimestamp stamp, int ordinal, int bytesMax) {
-        ByteBuffer out = ByteBuffer.allocate(HEAD + bytesMax).put(StorageFormat.DELTA);
+        ByteBuffer out =
+                ByteBuffer.allocate(HEAD + bytesMax).put(StorageFormat.deltaKind(value[0]));
         out.putLong(stamp.value()).put((byte) ordinal).putInt(value.length).putInt(checksum(value));
         int[] blocks = blocks(base);
         var in = ByteBuffer.wrap(value);
@@ -115,7 +116,7 @@ final class Delta {
     /** The stored value at the cursor, as if it were stored whole. The cursor keeps its place. */
     static byte[] resolve(Storage.Cursor at) {
         byte[] stored = at.value();
-        if (stored[0] != StorageFormat.DELTA) {
+        if (!StorageFormat.isDelta(stored[0])) {
             return stored;
         }
         byte[] here = at.key();

@@ -1,6 +1,7 @@
 package dev.hedgerow.store.version;
 
 import dev.hedgerow.disk.Batch;
+import dev.hedgerow.disk.BulkIngest;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.load.BulkLoadRegistry;
@@ -74,6 +75,11 @@ public final class DeltaWriter {
         }
     }
 
+    /** The same files, but large rows of keys that have a version are written like commits. */
+    public BulkIngest beside(BulkIngest files) {
+        return new DeltaIngest(files, storage, this);
+    }
+
     /** Writes a batch of garbage collection, atomically for each key. */
     public void collect(Batch garbage) {
         write(garbage, DeltaWriter::isVersion, GARBAGE_PART_BYTES);
@@ -85,9 +91,12 @@ public final class DeltaWriter {
     }
 
     private static boolean isLargeValue(Batch.Write write) {
-        return write instanceof Batch.Put(_, byte[] value)
-                && value.length >= LARGE_BYTES
-                && !StorageFormat.isLoaded(value);
+        return write instanceof Batch.Put(_, byte[] value) && canBeDelta(value);
+    }
+
+    /** An imported version is identified by its last bytes. */
+    static boolean canBeDelta(byte[] stored) {
+        return stored.length >= LARGE_BYTES && !StorageFormat.isImported(stored[0]);
     }
 
     private void write(Batch batch, Predicate<Batch.Write> matters, long partBytes) {
@@ -200,12 +209,12 @@ public final class DeltaWriter {
         }
 
         private boolean isWhole() {
-            return at.valueHead() != StorageFormat.DELTA && at.value(NO_ROOM, 0) >= LARGE_BYTES;
+            return !StorageFormat.isDelta(at.valueHead()) && at.value(NO_ROOM, 0) >= LARGE_BYTES;
         }
 
         /** Takes the base that the version at the cursor is or has. */
         private void follow() {
-            if (at.valueHead() == StorageFormat.DELTA) {
+            if (StorageFormat.isDelta(at.valueHead())) {
                 byte[] delta = at.value();
                 base = new Base(Delta.base(delta), Delta.ordinal(delta), null);
             } else if (isWhole() && loads.commit(at) != null) {
@@ -215,7 +224,7 @@ public final class DeltaWriter {
 
         /** Keeps the value of the version at the cursor. */
         private void keep() {
-            boolean isDelta = at.valueHead() == StorageFormat.DELTA;
+            boolean isDelta = StorageFormat.isDelta(at.valueHead());
             boolean hasItsBase =
                     isDelta
                             && base != null
@@ -250,7 +259,11 @@ public final class DeltaWriter {
                 base = new Base(from.stamp(), ordinal, from.written());
             }
             if (delta == null) {
-                base = new Base(StorageFormat.stamp(key), 0, value);
+                // the row of a load can still be taken back
+                base =
+                        StorageFormat.isLoaded(value)
+                                ? null
+                                : new Base(StorageFormat.stamp(key), 0, value);
                 isBroken = true;
             }
             out.put(key, delta == null ? value : delta);

@@ -51,7 +51,7 @@ public final class VersionScan {
                 if (isNewest && !StorageFormat.isDeleted(kind)) {
                     // a delta counts as its value, at the expense of its base
                     long whole =
-                            kind == StorageFormat.DELTA
+                            StorageFormat.isDelta(kind)
                                     ? here.length + Delta.length(at.value())
                                     : bytes;
                     state += whole;

@@ -7,6 +7,7 @@ import dev.hedgerow.disk.Storage;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.EntryBatch;
 import dev.hedgerow.store.EveryStore;
 import dev.hedgerow.store.KeyRange;
@@ -63,7 +64,7 @@ final class DeltaWriterTest {
             case 2 -> StorageFormat.value(bytes(2_000));
             case 3 -> StorageFormat.value(new byte[1_024 + random.nextInt(3_000)]);
             case 4 -> StorageFormat.value(Arrays.copyOfRange(vector, random.nextInt(900), 4_000));
-            case 5 -> StorageFormat.loaded(row());
+            case 5, 6, 7 -> StorageFormat.loaded(row());
             default -> StorageFormat.value(row());
         };
     }
@@ -125,7 +126,7 @@ final class DeltaWriterTest {
         try (var at = storage.cursor()) {
             at.seek(model.firstKey());
             for (var version : model.entrySet()) {
-                deltas += at.valueHead() == StorageFormat.DELTA ? 1 : 0;
+                deltas += StorageFormat.isDelta(at.valueHead()) ? 1 : 0;
                 assertThat(at.key()).isEqualTo(version.getKey());
                 assertThat(Arrays.mismatch(Delta.resolve(at), version.getValue())).isEqualTo(-1);
                 at.next();
@@ -164,6 +165,34 @@ final class DeltaWriterTest {
                 assertReads(store, written.getFirst());
                 assertThat(store.versions().usage(keys).history()).isZero();
             }
+        }
+    }
+
+    @EveryStore
+    void loadsShareALargeValueOnceTheyArePublished(StoreKind kind) {
+        var keys = KeyRange.all(SPACE);
+        byte[] visible = {};
+        try (var place = kind.place();
+                Store store = place.open(FORGETFUL)) {
+            for (int i = 0; i < 11; i++) {
+                byte[] row = row();
+                try (BulkLoad load = store.bulkLoad(List.of(keys))) {
+                    // in a lane, and through the sorter
+                    List.of(2, 1).forEach(key -> load.put(SPACE.key(key), row));
+                    load.finish();
+                    if (i % 5 != 4) {
+                        store.transact(tx -> {
+                            tx.publish(load);
+                            return true;
+                        });
+                        visible = row;
+                    }
+                    assertReads(store, visible);
+                }
+            }
+            assertThat(store.versions().usage(keys).history()).isBetween(1L, 2L * 10 * 120);
+            assertThat(store.collect()).isGreaterThanOrEqualTo(16);
+            assertReads(store, visible);
         }
     }
 
