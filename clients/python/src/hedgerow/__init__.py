@@ -29,6 +29,7 @@ from .models import (
     Branch,
     Change,
     ChangedEntity,
+    ChangeView,
     Commit,
     Conflict,
     Counts,
@@ -37,6 +38,7 @@ from .models import (
     GraphInfo,
     GraphStorage,
     Import,
+    LeftOut,
     MergePreview,
     MovePlan,
     NodeChange,
@@ -53,6 +55,8 @@ from .models import (
 )
 from .operation import Operation, OperationError
 from .result import Result, ResultStream, Row
+from .reviews import ChangeGroup, ChangeGroups
+from .rules import GraphRules, Lifetime, MergeRule
 from .search import Hit, Passage, SearchResult
 from .sources import Source, Upstream
 from .values import Duration, Edge, Node, Path, Point
@@ -63,6 +67,9 @@ __all__ = [
     "Branch",
     "CancelledError",
     "Change",
+    "ChangeGroup",
+    "ChangeGroups",
+    "ChangeView",
     "ChangedEntity",
     "Client",
     "Commit",
@@ -76,16 +83,20 @@ __all__ = [
     "Edge",
     "Graph",
     "GraphInfo",
+    "GraphRules",
     "GraphStorage",
     "HedgerowError",
     "Hit",
     "Import",
     "InvalidDataError",
     "InvalidRequestError",
+    "LeftOut",
+    "Lifetime",
     "LocalClient",
     "Lock",
     "MergeConflictError",
     "MergePreview",
+    "MergeRule",
     "MovePlan",
     "Node",
     "NodeChange",

@@ -37,6 +37,7 @@ from .models import (
 from .operation import Operation, await_written, operation_of
 from .result import Result, ResultStream
 from .reviews import Reviews
+from .rules import Rules, lifetime_json
 from .search import SearchResult, search_result
 from .stored import StoredQueries, encode_parameters, gq_file
 
@@ -417,7 +418,8 @@ class Graph:
                     f"the branch {draft.name!r} was kept: merge it with resolutions, or delete it"
                 )
                 raise
-            self.delete_branch(draft.name)
+            with suppress(NotFoundError):  # a rule of the graph can have deleted it
+                self.delete_branch(draft.name)
         elif then == "review":
             draft.review = self.reviews.open(draft.name, of, message=message or "")
 
@@ -428,9 +430,29 @@ class Graph:
             for each in pages(self._transport, self._path("branches"), "branches")
         ]
 
-    def create_branch(self, name: str, at: View = "main", *, key: str | None = None) -> Branch:
-        """Creates a branch that starts at a view."""
-        return build(Branch, self._post("branches", {"name": name, "from": view(at)}, key))
+    def create_branch(
+        self,
+        name: str,
+        at: View = "main",
+        *,
+        ttl: timedelta | None = None,
+        delete_on_merge: bool = False,
+        key: str | None = None,
+    ) -> Branch:
+        """Creates a branch at a view. It ends ``ttl`` after its last commit, or with its merge."""
+        body = {"name": name, "from": view(at), "lifetime": lifetime_json(ttl, delete_on_merge)}
+        return build(Branch, self._post("branches", body, key))
+
+    def protect(self, branch: str = "main", protected: bool = True) -> Branch:
+        """Lets only merged reviews and administrators change a branch, or ends that."""
+        body = {"protected": protected}
+        call = Call("PUT", self._path("branches", branch), body=body, key=new_key())
+        return build(Branch, self._transport.json(call))
+
+    @property
+    def rules(self) -> Rules:
+        """Automatic merges, the lifetime of branches, and captions."""
+        return Rules(self._transport, self.name)
 
     def delete_branch(self, name: str, *, key: str | None = None) -> Branch:
         """Deletes a branch. Returns its last state."""

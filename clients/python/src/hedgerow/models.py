@@ -48,11 +48,20 @@ def counts_text(counts: Mapping[str, Counts]) -> str:
 
 @dataclass(frozen=True, slots=True)
 class ChangedEntity:
-    """A changed node or relationship of an open graph, with the labels of a node."""
+    """The labels of a changed node of an open graph."""
 
-    caption: str
     labels: tuple[str, ...] | None = None
     labels_before: tuple[str, ...] | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeView:
+    """A changed row as the node presents it: with captions, word diffs and short vectors."""
+
+    id: str
+    label: str
+    subject: str
+    details: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,26 +77,18 @@ class Change:
     data: dict[str, Any] | None = None
     before: dict[str, Any] | None = None
     entity: ChangedEntity | None = None
+    view: ChangeView | None = None
 
     def __str__(self) -> str:
-        if self.entity:
-            return f"{self.op} {self.entity.caption}"
+        if self.view:
+            return f"{self.op} {self.view.subject}"
         row = (
             f"{self.type} {self.key}" if self.type else f"{self.edge} {self.source} → {self.target}"
         )
         return f"{self.op} {row}"
 
     def _cells(self) -> tuple[str, str, str]:
-        before, data = self.before or {}, self.data or {}
-        names = data if self.op == "insert" else before if self.op == "delete" else data | before
-        changed = [
-            f"{name}: {value_text(before.get(name))} → {value_text(data.get(name))}"
-            if self.op == "update"
-            else f"{name}: {value_text(names[name])}"
-            for name in names
-            if before.get(name) != data.get(name)
-        ]
-        return self.op, str(self).removeprefix(f"{self.op} "), ", ".join(changed)
+        return self.op, str(self).removeprefix(f"{self.op} "), self.view.details if self.view else ""
 
 
 def _changes_html(head: str, changes: tuple[Change, ...], total: int) -> str:
@@ -142,6 +143,8 @@ class Branch:
     parent: str | None = None
     forked_at: str | None = None
     created_at: datetime | None = None
+    expires_at: datetime | None = None
+    delete_on_merge: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -333,6 +336,16 @@ class ReviewReturn:
 
 
 @dataclass(frozen=True, slots=True)
+class LeftOut:
+    """Rows that a reviewer has taken out of a review. ``changes`` has the first 100 as text."""
+
+    actor: str
+    reason: str
+    rows: int
+    changes: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Review:
     """A request to merge a branch. ``merged`` is the commit of the merge."""
 
@@ -349,6 +362,8 @@ class Review:
     returned: ReviewReturn | None = None
     reason: str | None = None
     merged: str | None = None
+    left_out: tuple[LeftOut, ...] = ()
+    not_automatic: str | None = None
 
 
 @dataclass(frozen=True, slots=True)

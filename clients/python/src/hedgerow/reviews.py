@@ -2,12 +2,49 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+from html import escape
 from typing import Any, Literal
 
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
-from .models import Commit, Conflict, Diff, Review
+from .errors import InvalidRequestError
+from .models import Change, Commit, Conflict, Counts, Diff, Review, counts_text
 from .operation import await_written
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeGroup:
+    """A node with its relationships, the same change of many rows, or one row."""
+
+    id: str
+    op: Literal["insert", "update", "delete"]
+    rows: int
+    samples: tuple[Change, ...]
+    text: str
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class ChangeGroups:
+    """The changes of a review for people, deletions first.
+
+    Attributes:
+        from_commit: The head of the branch that they show.
+        summary: All changes by label.
+        next: The ``after`` of the next page.
+    """
+
+    from_commit: str
+    summary: dict[str, Counts]
+    groups: tuple[ChangeGroup, ...]
+    next: str | None = None
+
+    def __repr__(self) -> str:
+        lines = [counts_text(self.summary), *(each.text for each in self.groups)]
+        return "\n".join([*lines, "…"] if self.next else lines)
+
+    def _repr_html_(self) -> str:
+        return f'<pre style="white-space: pre-wrap">{escape(repr(self))}</pre>'
 
 
 class Reviews:
@@ -26,7 +63,10 @@ class Reviews:
         message: str = "",
         key: str | None = None,
     ) -> Review:
-        """Asks for the merge of a branch, or updates the open review of these branches."""
+        """Asks for the merge of a branch, or updates the open review of these branches.
+
+        If the rule of ``into`` allows it, the review is merged when this returns.
+        """
         body = {"from": branch, "into": into, "message": message}
         return self._send("POST", self._path(), body | ({"title": title} if title else {}), key)
 
@@ -34,10 +74,47 @@ class Reviews:
         """A review, with what its merge would do now."""
         return build(Review, self._transport.json(Call("GET", self._path(_id(review)))))
 
-    def changes(self, review: Review | str, *, limit: int = 100) -> Diff:
-        """The rows that the merge would change."""
-        call = Call("GET", self._path(_id(review), "changes"), {"limit": limit})
+    def changes(self, review: Review | str, *, group: str | None = None, limit: int = 100) -> Diff:
+        """The rows that the merge would change, or those of a group, with all their values."""
+        query = {"limit": limit} | ({"group": group} if group else {})
+        call = Call("GET", self._path(_id(review), "changes"), query)
         return build(Diff, self._transport.json(call))
+
+    def groups(
+        self, review: Review | str, *, limit: int = 100, after: str | None = None
+    ) -> ChangeGroups:
+        """What the merge would change, to read or to print."""
+        query = {"limit": limit} | ({"after": after} if after else {})
+        call = Call("GET", self._path(_id(review), "groups"), query)
+        return build(ChangeGroups, self._transport.json(call))
+
+    def leave_out(
+        self,
+        review: Review | str,
+        *ids: str,
+        if_from: str,
+        reason: str = "",
+        with_dependents: bool = False,
+    ) -> str:
+        """Takes groups or rows out of a review. Returns the commit to merge, for ``if_from``.
+
+        Args:
+            review: An open review.
+            ids: Of :meth:`groups`, or of the ``view`` of a change.
+            if_from: The commit of the branch that you have seen.
+            reason: For the author.
+            with_dependents: Lets the rows go too that cannot stay without these.
+        """
+        body = {"ids": ids, "ifFrom": if_from, "reason": reason, "withDependents": with_dependents}
+        call = Call("POST", self._path(_id(review), "leave-out"), body=body, key=new_key())
+        result = self._transport.json(call)
+        if "commit" not in result:
+            raise InvalidRequestError(
+                f"Other rows depend on these: {'; '.join(result['changes'])}",
+                code="invalid_request",
+                fix="pass with_dependents=True",
+            )
+        return str(result["commit"])
 
     def conflicts(self, review: Review | str) -> list[Conflict]:
         """The conflicts that have no decision."""
@@ -60,6 +137,7 @@ class Reviews:
         self,
         review: Review | str,
         *,
+        if_from: str | None = None,
         message: str | None = None,
         reason: str | None = None,
         progress: bool | None = None,
@@ -71,7 +149,7 @@ class Reviews:
         """
         effect = review.effect if isinstance(review, Review) else None
         given = {
-            "ifFrom": effect and effect.from_commit,
+            "ifFrom": if_from or (effect and effect.from_commit),
             "ifDecisions": effect and effect.decisions,
             "message": message,
             "reason": reason,

@@ -32,6 +32,7 @@ import dev.hedgerow.cli.command.QueryCommands;
 import dev.hedgerow.cli.command.ReleaseCommands;
 import dev.hedgerow.cli.command.ReviewCommands;
 import dev.hedgerow.cli.command.RowCommands;
+import dev.hedgerow.cli.command.RuleCommands;
 import dev.hedgerow.cli.command.SchemaCommands;
 import dev.hedgerow.cli.command.TableCommands;
 import dev.hedgerow.cli.command.TagCommands;
@@ -121,6 +122,7 @@ final class CommandTree {
             case "operation" -> new OperationCommands(session);
             case "release" -> new ReleaseCommands(session);
             case "review" -> new ReviewCommands(session);
+            case "rule" -> new RuleCommands(session);
             case "schedule" -> new ScheduleCommands(session);
             case "schema" -> new SchemaCommands(session);
             case "source" -> new SourceCommands(session);

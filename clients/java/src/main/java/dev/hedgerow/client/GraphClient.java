@@ -122,7 +122,7 @@ public final class GraphClient {
 
     /** Creates a branch that starts at a view. */
     public History.Branch createBranch(String name, String from) {
-        var body = new History.CreateBranch(name, Optional.of(from));
+        var body = new History.CreateBranch(name, Optional.of(from), Optional.empty());
         return transport.call(BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(graph, body));
     }
 
@@ -364,11 +364,12 @@ public final class GraphClient {
         return transport.call(ReviewEndpoints.SHOW_REVIEW, new OfReview(graph, id));
     }
 
-    /** The first changes that the merge of a review would make, with its decisions. */
+    /** The first changes of a review. */
     public History.Diff reviewChanges(String id, int limit) {
         return transport.call(
                 ReviewEndpoints.LIST_REVIEW_CHANGES,
-                new ListReviewChangesRequest(graph, id, Selection.first(limit)));
+                new ListReviewChangesRequest(
+                        graph, id, Optional.empty(), Optional.empty(), Selection.first(limit)));
     }
 
     /** A page of the conflicts of a review, each with its decision. */

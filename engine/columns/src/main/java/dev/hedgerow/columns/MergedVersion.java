@@ -2,6 +2,7 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -16,6 +17,7 @@ import dev.hedgerow.schema.Schema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -40,7 +42,11 @@ public record MergedVersion(
      */
     static MergedVersion of(
             Graph graph, GraphVersion base, MergeRequest request, Clock clock, Deadline deadline) {
-        MergePreview preview = graph.previewMerge(request, base.commit());
+        MergePreview preview =
+                graph.previewMerge(
+                        request,
+                        new MergePreview.Page(Difference.Selection.ALL, 0, Optional.empty()),
+                        base.commit());
         Tables tables = base.tables();
         if (preview.schema().version() != tables.schema().version()) {
             tables = Layouts.migrated(tables, unsaved(preview.schema()));

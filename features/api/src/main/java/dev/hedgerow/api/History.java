@@ -25,11 +25,13 @@ public final class History {
      * @param isProtected whether only merges of reviews change it
      * @param allowSelfMerge whether authors may merge their own reviews although it is protected
      * @param owner among tokens with a branch prefix, the only one that may change it
-     * @param ahead the number of commits that the parent does not contain, at most 1,000
+     * @param ahead the number of commits that the parent does not contain, at most 100
      * @param behind the number of commits of the parent that the branch does not contain, at most
-     *     1,000
+     *     100
      * @param last its newest commit
      * @param may what the caller may do
+     * @param expiresAt when its time to live ends, unless it gets a commit
+     * @param deleteOnMerge whether its merge deletes it
      */
     public record Branch(
             String graph,
@@ -45,7 +47,9 @@ public final class History {
             int behind,
             Optional<Commit> last,
             @Constraint(oneOf = {"write", "merge"}) List<String> may,
-            Optional<Operation> lastOperation) {}
+            Optional<Operation> lastOperation,
+            Optional<Instant> expiresAt,
+            boolean deleteOnMerge) {}
 
     /** A page of branches. {@code next} is the position of the next page, empty on the last one. */
     @SchemaName("BranchPage")
@@ -107,7 +111,8 @@ public final class History {
      * no {@code before}. In an open graph they have the properties, {@code type} is the first
      * label, and {@code key} is the element id.
      *
-     * @param entity only in an open graph
+     * @param entity only for a node of an open graph
+     * @param view not in the feed
      */
     public record Change(
             @Constraint(oneOf = {"insert", "update", "delete"}) String op,
@@ -118,20 +123,22 @@ public final class History {
             @Nullable Object to,
             Optional<Map<String, @Nullable Object>> before,
             Optional<Map<String, @Nullable Object>> data,
-            Optional<ChangedEntity> entity) {}
+            Optional<ChangedEntity> entity,
+            Optional<ChangeView> view) {
+        /** Needs the {@code view}. */
+        public String line() {
+            return view.orElseThrow().line(op);
+        }
+    }
 
     /**
-     * A changed node or relationship of an open graph.
+     * A changed node of an open graph.
      *
-     * @param caption names it for people. That of a relationship names its ends, as far as they are
-     *     known.
      * @param labelsBefore of a node that existed
      * @param labels of a node that exists afterwards
      */
     public record ChangedEntity(
-            @Constraint(examples = "Person {name: \"Ada\"}") String caption,
-            Optional<List<String>> labelsBefore,
-            Optional<List<String>> labels) {}
+            Optional<List<String>> labelsBefore, Optional<List<String>> labels) {}
 
     /**
      * A request to unify the duplicates of a merge.
@@ -296,10 +303,12 @@ public final class History {
      * A request to create a branch.
      *
      * @param from a view. Default: {@code main}.
+     * @param lifetime default: that of its prefix in the rules of the graph, or none
      */
     public record CreateBranch(
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name,
-            Optional<String> from) {}
+            Optional<String> from,
+            Optional<Rules.Lifetime> lifetime) {}
 
     /**
      * A request to change a branch.

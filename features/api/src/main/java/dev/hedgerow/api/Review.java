@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param endedBy who merged or closed it
  * @param reason why it was closed without a merge
  * @param merged the commit of the merge
+ * @param leftOut what reviewers have taken out of the branch; absent in lists
+ * @param notAutomatic why the rule of {@code into} has not merged it
  */
 public record Review(
         String id,
@@ -39,7 +41,9 @@ public record Review(
         Optional<String> endedBy,
         Optional<Instant> endedAt,
         Optional<String> reason,
-        Optional<String> merged) {
+        Optional<String> merged,
+        Optional<List<LeftOut>> leftOut,
+        Optional<String> notAutomatic) {
     /** A page of reviews, newest first. {@code next} is the position of the next page. */
     @SchemaName("ReviewPage")
     public record Reviews(String graph, List<Review> reviews, Optional<String> next) {}
@@ -159,6 +163,46 @@ public record Review(
      * @param message what the author should change
      */
     public record ReturnReview(@Constraint(max = 2000) String message) {}
+
+    /**
+     * Rows that a reviewer has returned to the merge base.
+     *
+     * @param commit on the merged branch
+     * @param changes the first 100, a line each; none after an erasure in the graph
+     */
+    public record LeftOut(
+            String actor,
+            Instant at,
+            String commit,
+            String reason,
+            long rows,
+            List<String> changes) {}
+
+    /**
+     * A request to leave rows out of a review.
+     *
+     * @param ids of rows or groups
+     * @param ifFrom the head of the merged branch that you have seen
+     * @param reason for the author
+     * @param withDependents whether other rows may go that depend on these
+     */
+    public record LeaveOut(
+            @Constraint(min = 1, max = 1000) List<String> ids,
+            String ifFrom,
+            @Constraint(max = 2000) Optional<String> reason,
+            @Constraint(byDefault = "false") Optional<Boolean> withDependents) {}
+
+    /**
+     * The result of a request to leave rows out.
+     *
+     * @param commit the new head of the merged branch; absent if there are dependents that were not
+     *     allowed to go
+     * @param rows with the dependents
+     * @param changes the first 100 dependents, a line each
+     */
+    @SchemaName("LeaveOutResult")
+    public record Trimmed(
+            Optional<String> commit, long rows, long dependents, List<String> changes) {}
 
     /** The reason for a review that ends without a merge. */
     public record CloseReview(@Constraint(max = 2000) Optional<String> reason) {}

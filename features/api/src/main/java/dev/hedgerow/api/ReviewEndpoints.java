@@ -24,7 +24,8 @@ public interface ReviewEndpoints {
     /**
      * Asks for the merge of a branch, for callers that may not merge it themselves. Two branches
      * have one review that has not ended: a further request replaces its title and message, and
-     * opens it again if it was returned. The merge of the branches ends it.
+     * opens it again if it was returned. The merge of the branches ends it. If the rule of {@code
+     * into} allows it, it is merged at once.
      */
     Endpoint<OpenReviewRequest, Review> OPEN_REVIEW =
             Endpoint.post("/v1/graphs/{graph}/reviews", OpenReviewRequest.class, Review.class)
@@ -48,8 +49,61 @@ public interface ReviewEndpoints {
                     ListReviewChangesRequest.class,
                     History.Diff.class);
 
+    /**
+     * The request of {@link #LIST_REVIEW_CHANGES}.
+     *
+     * @param group lists only the rows of the group, or the row, with this id
+     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count
+     */
     record ListReviewChangesRequest(
-            String graph, String review, RowEndpoints.Selection selection) {}
+            String graph,
+            String review,
+            Optional<String> group,
+            Optional<String> intoCommit,
+            RowEndpoints.Selection selection) {}
+
+    /** The same changes for people: in groups, with a summary by label. */
+    Endpoint<ListReviewGroupsRequest, ChangeView.Groups> LIST_REVIEW_GROUPS =
+            Endpoint.get(
+                    "/v1/graphs/{graph}/reviews/{review}/groups",
+                    ListReviewGroupsRequest.class,
+                    ChangeView.Groups.class);
+
+    /**
+     * The request of {@link #LIST_REVIEW_GROUPS}.
+     *
+     * @param label lists only groups with rows of this entry of the summary
+     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count
+     */
+    record ListReviewGroupsRequest(
+            String graph,
+            String review,
+            Optional<String> label,
+            Optional<String> intoCommit,
+            PageRequest page) {}
+
+    /**
+     * Returns rows to the merge base, with a commit on the merged branch. It needs the right to
+     * merge, and makes nobody an author. The review keeps the rows and the reason for its author.
+     */
+    Endpoint<LeaveOutRequest, Review.Trimmed> LEAVE_OUT =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/reviews/{review}/leave-out",
+                    LeaveOutRequest.class,
+                    Review.Trimmed.class);
+
+    record LeaveOutRequest(String graph, String review, Review.LeaveOut body) {}
+
+    /** The rules for automatic merges, the lifetimes of branches, and captions. */
+    Endpoint<OfGraph, Rules.GraphRules> SHOW_RULES =
+            Endpoint.get("/v1/graphs/{graph}/rules", OfGraph.class, Rules.GraphRules.class);
+
+    /** Changes some of the rules. Needs the right to administer all branches. */
+    Endpoint<ChangeRulesRequest, Rules.GraphRules> CHANGE_RULES =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/rules", ChangeRulesRequest.class, Rules.GraphRules.class);
+
+    record ChangeRulesRequest(String graph, Rules.ChangeRules body) {}
 
     /** A page of all conflicts, ordered by id, with the decisions that apply. */
     Endpoint<ListReviewConflictsRequest, Review.Conflicts> LIST_REVIEW_CONFLICTS =

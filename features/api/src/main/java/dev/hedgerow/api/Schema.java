@@ -18,6 +18,7 @@ import java.util.Optional;
  *     relationship type between two first labels.
  * @param searchable whether it has a full-text index or vectors, which a search needs
  * @param counts the number of nodes or edges by type
+ * @param captions by label, the property that the rules of the graph give as the name of its nodes
  */
 public record Schema(
         String graph,
@@ -27,6 +28,7 @@ public record Schema(
         String text,
         boolean open,
         boolean searchable,
+        Map<String, String> captions,
         List<NodeType> nodes,
         List<EdgeType> edges,
         Optional<Map<String, Long>> counts) {

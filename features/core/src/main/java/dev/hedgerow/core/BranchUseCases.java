@@ -1,6 +1,7 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.Rules.Lifetime;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
@@ -19,6 +20,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class BranchUseCases {
     private final Authorizer authorizer;
     private final IdempotentExecutor idempotentExecutor;
     private final Branch.Quota quota;
+    private final BranchExpiry expiry;
     private volatile Optional<ReviewLog> reviews = Optional.empty();
 
     BranchUseCases(
@@ -45,8 +48,13 @@ public final class BranchUseCases {
             Quotas quotas) {
         this.quota = new Branch.Quota(quotas.tenant().branches(), quotas.token().branches());
         this.engine = engine;
+        this.expiry = new BranchExpiry(engine, () -> reviews);
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
+    }
+
+    public BranchExpiry expiry() {
+        return expiry;
     }
 
     public Branch create(
@@ -55,12 +63,38 @@ public final class BranchUseCases {
             String name,
             ViewAddress from,
             Optional<String> key) {
+        return create(principal, graph, name, from, Optional.empty(), key);
+    }
+
+    /**
+     * @param lifetime in place of the default for its name
+     */
+    public Branch create(
+            Principal principal,
+            String graph,
+            String name,
+            ViewAddress from,
+            Optional<Lifetime> lifetime,
+            Optional<String> key) {
+        var _ = lifetime.map(GraphSettings::encode);
         Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a branch", graph);
         authorizer.checkBranch(principal, "create a branch", name);
         var rules = new Branch.Rules(false, false, principal.scope().branches().isPresent());
         Optional<IdempotencyKey> once = idempotency(principal, key);
-        return open.createBranch(
-                new CreateBranch(name, from, principal.actor(), rules, once), quota);
+        Branch created =
+                open.createBranch(
+                        new CreateBranch(name, from, principal.actor(), rules, once), quota);
+        return engine.store()
+                .transact(tx -> {
+                    if (open.findBranch(tx, name)
+                            .filter(now -> now.created().equals(created.created()))
+                            .isPresent()) {
+                        lifetime.ifPresent(own -> GraphSettings.putOwn(tx, open.id(), name, own));
+                        GraphSettings.lifetime(tx, open.id(), name)
+                                .ifPresent(each -> expiry.schedule(tx, open, each));
+                    }
+                    return created;
+                });
     }
 
     /** The branches after the given one, ordered by name. */
@@ -83,10 +117,17 @@ public final class BranchUseCases {
         if (mayMerge) {
             may.add("merge");
         }
+        CommitTimestamp head = open.head(branch.name());
+        Optional<Instant> end;
+        Optional<Lifetime> lifetime;
+        try (var now = engine.store().snapshot()) {
+            lifetime = GraphSettings.lifetime(now, open.id(), branch.name());
+            end = lifetime.flatMap(_ -> expiry.end(now, open, branch, () -> head));
+        }
         return new History.Branch(
                 open.entry().name(),
                 branch.name(),
-                open.head(branch.name()).toString(),
+                head.toString(),
                 branch.parent(),
                 Optional.of(ResponseFormats.time(branch.created().instant())),
                 branch.parent().map(_ -> branch.fork().toString()),
@@ -105,7 +146,9 @@ public final class BranchUseCases {
                         .filter(last ->
                                 last.created().toEpochMilli()
                                         >= branch.created().instant().toEpochMilli())
-                        .map(OperationViews::withoutSteps));
+                        .map(OperationViews::withoutSteps),
+                end.map(ResponseFormats::time),
+                lifetime.flatMap(Lifetime::deleteOnMerge).orElse(false));
     }
 
     /**
@@ -182,7 +225,9 @@ public final class BranchUseCases {
                 0,
                 Optional.empty(),
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     /** Tags a view. A token with a branch prefix can use only names with this prefix. */
@@ -324,6 +369,12 @@ public final class BranchUseCases {
     /** Where the reviews of a graph change. */
     public interface ReviewLog {
         KeyRange changes(GraphId graph);
+
+        /** Whether a review from the branch has not ended. */
+        boolean hasOpenFrom(Reader reader, GraphId graph, String branch);
+
+        /** The same from or into the branch. It reads all open reviews. */
+        boolean hasOpen(Reader reader, GraphId graph, String branch);
 
         /** The commit that changed each of the newest reviews last, by id. */
         Map<String, CommitTimestamp> changed(Reader reader, GraphId graph);

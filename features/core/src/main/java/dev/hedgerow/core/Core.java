@@ -62,6 +62,22 @@ public final class Core {
         catalog = new GraphUseCases(engine, authorizer, once);
         schemas = new SchemaUseCases(engine, authorizer, once);
         branches = new BranchUseCases(engine, authorizer, once, quotas);
+        actions.add(
+                BranchExpiry.KIND,
+                branches.expiry(),
+                (principal, graph, branch) -> {
+                    Actions.requireMain(BranchExpiry.KIND, branch);
+                    authorizer.checkAllBranches(principal, "expire branches");
+                    return new BranchExpiry.Request(
+                            authorizer
+                                    .entry(
+                                            principal,
+                                            AccessLevel.ADMINISTER,
+                                            "expire branches",
+                                            graph)
+                                    .id()
+                                    .value());
+                });
         rows = new RowUseCases(engine, authorizer);
         var databases =
                 new Databases(

@@ -76,6 +76,7 @@ public final class GraphViews {
                 at.schema().toString(),
                 isOpen,
                 RowSearch.isSearchable(at.schema()),
+                at.captions(),
                 nodes,
                 edges,
                 counts);

@@ -36,7 +36,7 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -276,29 +276,19 @@ public final class RowUseCases {
      */
     public List<History.Change> captioned(
             Principal principal, String graph, List<Change> changes, List<CommitTimestamp> views) {
-        var missing = new HashSet<EntityKey.NodeKey>();
-        for (Change each : changes) {
-            if (each instanceof Change.OfEdge change) {
-                change.after()
-                        .or(change::before)
-                        .filter(edge -> OpenRow.isOpen(edge.type()))
-                        .ifPresent(edge -> missing.addAll(List.of(edge.source(), edge.target())));
+        Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+        var opened = new ArrayList<GraphView>();
+        try {
+            if (changes.stream().anyMatch(Change.OfEdge.class::isInstance)) {
+                views.forEach(commit -> opened.add(open.view(new ViewAddress.AtCommit(commit))));
             }
+            return RowViews.changes(
+                    changes,
+                    new Captions(GraphSettings.captions(engine.store(), open.id())),
+                    opened);
+        } finally {
+            opened.forEach(GraphView::close);
         }
-        var captions = new HashMap<Object, String>();
-        for (CommitTimestamp commit : missing.isEmpty() ? List.<CommitTimestamp>of() : views) {
-            Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
-            try (GraphView view = open.view(new ViewAddress.AtCommit(commit))) {
-                missing.forEach(key ->
-                        captions.computeIfAbsent(
-                                key.key().getFirst(),
-                                _ ->
-                                        view.node(key)
-                                                .map(node -> OpenRow.of(node.values()).caption())
-                                                .orElse(null)));
-            }
-        }
-        return RowViews.changes(changes, captions);
     }
 
     /**

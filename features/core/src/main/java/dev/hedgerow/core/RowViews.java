@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
@@ -8,19 +9,21 @@ import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Values;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Converts rows, writes and changes to records of the API. */
@@ -80,35 +83,65 @@ public final class RowViews {
                 Optional.empty());
     }
 
-    /**
-     * The changes. In an open graph, the ends of relationships have captions if they are among
-     * them.
-     */
+    /** The changes. The ends of relationships have captions if they are among them. */
     public static List<History.Change> changes(List<Change> changes) {
-        return changes(changes, Map.of());
+        return changes(changes, new Captions(Map.of()), List.of());
     }
 
     /**
-     * @param ends the captions of further nodes of an open graph, by id
+     * @param views have the other ends
      */
-    public static List<History.Change> changes(List<Change> changes, Map<Object, String> ends) {
-        var captions = new HashMap<>(ends);
-        for (Change each : changes) {
-            if (each instanceof Change.OfNode change) {
-                change.after()
-                        .or(change::before)
-                        .flatMap(RowViews::open)
-                        .ifPresent(row -> captions.put(row.id(), row.caption()));
-            }
-        }
+    static List<History.Change> changes(
+            List<Change> changes, Captions captions, List<GraphView> views) {
+        List<ChangedRow> rows =
+                changes.stream().filter(RowViews::isShown).map(ChangedRow::of).toList();
+        rows.forEach(captions::add);
+        var _ = captions.complete(views);
+        return rows.stream().map(row -> change(row, captions)).toList();
+    }
+
+    /** The changes without their presentation, for programs. */
+    public static List<History.Change> plain(List<Change> changes) {
         return changes.stream()
-                .filter(change -> !change.key().type().equals(OpenRow.RETIRED))
-                .map(change ->
-                        switch (change) {
-                            case Change.OfNode node -> change(node);
-                            case Change.OfEdge edge -> change(edge, captions);
-                        })
+                .filter(RowViews::isShown)
+                .map(change -> change(change, Optional.empty()))
                 .toList();
+    }
+
+    /** Retired ids are the bookkeeping of an open graph. */
+    public static boolean isShown(Change change) {
+        return !change.key().type().equals(OpenRow.RETIRED);
+    }
+
+    public static History.Change change(ChangedRow row, Captions captions) {
+        return change(row.change(), Optional.of(ChangeViews.of(row, captions)));
+    }
+
+    private static History.Change change(Change change, Optional<ChangeView> view) {
+        return switch (change) {
+            case Change.OfNode node -> change(node, view);
+            case Change.OfEdge edge -> change(edge, view);
+        };
+    }
+
+    /** Also empty if the view lacks the type, or has another key for it. */
+    public static Optional<Node> find(GraphView view, EntityKey.NodeKey key) {
+        return orEmpty(() -> view.node(key));
+    }
+
+    public static Optional<Edge> find(GraphView view, EntityKey.EdgeKey key) {
+        return orEmpty(() -> view.edge(key));
+    }
+
+    private static <T> Optional<T> orEmpty(Supplier<Optional<T>> read) {
+        try {
+            return read.get();
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.INVALID_REQUEST) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     static History.NodeChange nodeChange(Commit.NodeChange change) {
@@ -122,10 +155,10 @@ public final class RowViews {
                 change.merged().stream().map(RowViews::nodeChange).toList());
     }
 
-    private static History.Change change(Change.OfNode change) {
+    private static History.Change change(Change.OfNode change, Optional<ChangeView> view) {
         Optional<OpenRow> row = change.after().or(change::before).flatMap(RowViews::open);
         return new History.Change(
-                op(change),
+                op(change.kind()),
                 row.map(OpenRow::type).orElse(change.key().type()),
                 "",
                 key(change.key().key()),
@@ -135,18 +168,17 @@ public final class RowViews {
                 change.after().map(node -> values(node, false)),
                 row.map(found ->
                         new History.ChangedEntity(
-                                found.caption(),
                                 change.before().flatMap(RowViews::open).map(OpenRow::labels),
-                                change.after().flatMap(RowViews::open).map(OpenRow::labels))));
+                                change.after().flatMap(RowViews::open).map(OpenRow::labels))),
+                view);
     }
 
-    private static History.Change change(Change.OfEdge change, Map<Object, String> captions) {
+    private static History.Change change(Change.OfEdge change, Optional<ChangeView> view) {
         EntityKey.EdgeKey key = change.key();
         Optional<OpenRow> row = change.after().or(change::before).flatMap(RowViews::open);
-        Function<List<Object>, String> end =
-                id -> captions.getOrDefault(id.getFirst(), id.getFirst().toString());
+
         return new History.Change(
-                op(change),
+                op(change.kind()),
                 "",
                 row.map(OpenRow::type).orElse(key.type()),
                 row.map(found -> found.id().toString()).orElse(null),
@@ -154,19 +186,12 @@ public final class RowViews {
                 key(key.to()),
                 change.before().map(edge -> values(edge, false)),
                 change.after().map(edge -> values(edge, false)),
-                row.map(found ->
-                        new History.ChangedEntity(
-                                "%s -[%s]-> %s"
-                                        .formatted(
-                                                end.apply(key.from()),
-                                                found.type(),
-                                                end.apply(key.to())),
-                                Optional.empty(),
-                                Optional.empty())));
+                Optional.empty(),
+                view);
     }
 
-    private static String op(Change change) {
-        return switch (change.kind()) {
+    public static String op(Change.Kind kind) {
+        return switch (kind) {
             case INSERTED -> "insert";
             case UPDATED -> "update";
             case DELETED -> "delete";

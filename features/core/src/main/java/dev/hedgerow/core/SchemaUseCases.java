@@ -68,6 +68,7 @@ public final class SchemaUseCases {
             String branch,
             CommitTimestamp commit,
             Schema schema,
+            Map<String, String> captions,
             Optional<Map<String, Long>> counts,
             Optional<ObservedSchema> observed) {}
 
@@ -142,6 +143,7 @@ public final class SchemaUseCases {
                     at.toString(),
                     view.commit(),
                     view.schema(),
+                    GraphSettings.captions(engine.store(), open.id()),
                     counts
                             ? Optional.of(
                                     TypeCounts.of(engine.queries().releases(), open, at, view))

@@ -5,6 +5,7 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Edge;
@@ -33,7 +34,7 @@ final class ConflictViews {
                 conflict.kind() == MergeConflict.Kind.DUPLICATE
                         ? conflict.id()
                         : conflict.entity().toString(),
-                conflict.row().map(OpenRow::caption),
+                conflict.row().map(OpenRow::caption).map(ValueTexts::escaped),
                 conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
                 side(conflict.base(), isOpen),

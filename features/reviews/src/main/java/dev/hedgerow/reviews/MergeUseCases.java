@@ -7,6 +7,7 @@ import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
@@ -182,8 +183,13 @@ final class MergeUseCases {
                         idempotency(principal, merge.key()));
         Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
-            return ConflictViews.written(
-                    open, request.into(), merge(principal, open, request, progress));
+            Optional<CommitTimestamp> head =
+                    open.findBranch(merge.from())
+                            .filter(_ -> merge.source() == MergeRequest.Source.BRANCH)
+                            .map(from -> open.head(from.name()));
+            MergeOutcome outcome = merge(principal, open, request, progress);
+            head.ifPresent(each -> endBranch(open, request, each, outcome));
+            return ConflictViews.written(open, request.into(), outcome);
         }
         String remedy = "merge the review %s with a reason".formatted(review.get().id());
         var gate = new Gate(review.get(), "", remedy, _ -> {});
@@ -291,8 +297,7 @@ final class MergeUseCases {
         // the node can have stopped between the merge and the end of the review
         earlier.filter(each -> each.commit().isAfter(review.commit()))
                 .ifPresent(each ->
-                        reviews.merged(
-                                principal, graph.id(), review.id(), Optional.of(each.commit())));
+                        reviews.merged(principal, graph, review.id(), Optional.of(each.commit())));
         return earlier.map(MergeOutcome.class::cast);
     }
 
@@ -303,10 +308,10 @@ final class MergeUseCases {
      * @param remedy how to give one
      * @param rules throws if the caller may not make a merge with this effect
      */
-    private record Gate(Review review, String reason, String remedy, Consumer<Effect> rules) {}
+    record Gate(Review review, String reason, String remedy, Consumer<Effect> rules) {}
 
     /** Merges what the checks have passed. If a branch gets a commit meanwhile, they run again. */
-    private MergeOutcome checked(
+    MergeOutcome checked(
             Principal principal,
             Graph graph,
             MergeRequest request,
@@ -347,15 +352,15 @@ final class MergeUseCases {
             MergeOutcome outcome = merge(principal, graph, request.ifHeads(heads), progress);
             switch (outcome) {
                 case MergeOutcome.Merged merged ->
-                        reviews.merged(
-                                principal, graph.id(), review.id(), Optional.of(merged.commit()));
+                        reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
                 case MergeOutcome.UpToDate _ ->
-                        reviews.merged(principal, graph.id(), review.id(), Optional.empty());
+                        reviews.merged(principal, graph, review.id(), Optional.empty());
                 case MergeOutcome.Conflicts _,
                         MergeOutcome.Rejected _,
                         MergeOutcome.HeadMoved _ -> {}
             }
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
+                endBranch(graph, request, effect.from(), outcome);
                 return outcome;
             }
         }
@@ -365,16 +370,33 @@ final class MergeUseCases {
                         .formatted(review.from(), review.into(), ATTEMPTS));
     }
 
+    /**
+     * Only a merge into its parent ends a branch: anybody may merge it into a branch of their own.
+     */
+    private void endBranch(
+            Graph graph, MergeRequest request, CommitTimestamp head, MergeOutcome outcome) {
+        if (outcome instanceof MergeOutcome.Merged merged
+                && !merged.replayed()
+                && graph.findBranch(request.from())
+                        .flatMap(Branch::parent)
+                        .equals(Optional.of(request.into()))) {
+            branches.expiry().merged(graph, request.from(), head);
+        }
+    }
+
+    static String message(Review review) {
+        return review.message().startsWith(review.title())
+                ? review.message()
+                : (review.title() + "\n\n" + review.message()).strip();
+    }
+
     /** The same for a repeated request, whatever has been merged meanwhile. */
     private static String message(Review review, ReviewMerge requested) {
         String message =
                 requested
                         .message()
                         .filter(text -> !text.isBlank())
-                        .orElseGet(() ->
-                                review.message().startsWith(review.title())
-                                        ? review.message()
-                                        : (review.title() + "\n\n" + review.message()).strip());
+                        .orElseGet(() -> message(review));
         String reason = Checks.reason(requested.reason());
         return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
     }

@@ -15,9 +15,11 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The reviews of a graph and their decisions. */
-record ReviewPart(Core core, Events events) implements GraphPart, BranchUseCases.ReviewLog {
+/** The reviews of a graph, their decisions and notes, and its rules for merges. */
+record ReviewPart(Core core, Events events, ReviewChanges indexes)
+        implements GraphPart, BranchUseCases.ReviewLog {
     @Override
     public String name() {
         return "reviews";
@@ -25,12 +27,14 @@ record ReviewPart(Core core, Events events) implements GraphPart, BranchUseCases
 
     @Override
     public List<KeyRange> keys(GraphId graph) {
-        return ReviewStore.keys(graph);
+        return Stream.concat(ReviewStore.keys(graph).stream(), ReviewNotes.keys(graph).stream())
+                .toList();
     }
 
     @Override
     public List<Graphs.Attachment> attachments() {
-        return ReviewStore.attachments();
+        return Stream.concat(ReviewStore.attachments().stream(), ReviewNotes.attachments().stream())
+                .toList();
     }
 
     @Override
@@ -42,13 +46,31 @@ record ReviewPart(Core core, Events events) implements GraphPart, BranchUseCases
                         Optional.empty(),
                         "The branch %s was deleted.".formatted(branch));
         ReviewStore.closeAll(tx, events, graph, branch, end);
+        ReviewNotes.branchDeleted(tx, graph, branch);
+    }
+
+    @Override
+    public void deleted(Transaction tx, GraphId graph) {
+        indexes.forget(graph);
+    }
+
+    @Override
+    public boolean hasOpenFrom(Reader reader, GraphId graph, String branch) {
+        return ReviewStore.hasOpenFrom(reader, graph, branch);
+    }
+
+    @Override
+    public boolean hasOpen(Reader reader, GraphId graph, String branch) {
+        return !ReviewStore.openOf(reader, graph, branch).isEmpty();
     }
 
     /** Erases decisions, which have to be made again, and texts. */
     @Override
     public long redact(GraphId graph, Erasure.Mentions mentions, CommitTimestamp upTo) {
         var eraser = new TextEraser(core.store(), upTo);
-        return eraser.erase(
+        indexes.forget(graph);
+        return ReviewNotes.redact(eraser, graph, mentions.texts())
+                + eraser.erase(
                         ReviewStore.keys(graph).getLast(),
                         key -> mentions.conflicts().test(key.tuple().string(3)))
                 + eraser.redact(

@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.History;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.CloseReview;
 import dev.hedgerow.api.Review.DecideConflict;
@@ -9,7 +8,6 @@ import dev.hedgerow.api.Review.OpenReview;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.CloseReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
-import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
 import dev.hedgerow.api.ReviewEndpoints.MergeReviewRequest;
@@ -18,14 +16,12 @@ import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphViews;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.rest.RowRoutes;
-import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.reviews.ReviewUseCases.DecisionRequest;
 import dev.hedgerow.reviews.ReviewUseCases.State;
@@ -37,14 +33,26 @@ import java.util.stream.Stream;
 /** REST routes for requests to merge a branch, {@code /v1/graphs/{graph}/reviews}. */
 final class ReviewRoutes {
 
+    private final Core core;
     private final ReviewUseCases reviews;
     private final MergeUseCases merges;
-    private final RowUseCases rows;
+    private final ReviewChanges changes;
+    private final LeaveOuts leaveOuts;
+    private final AutomaticMerges automatic;
 
-    ReviewRoutes(ReviewUseCases reviews, MergeUseCases merges, RowUseCases rows) {
+    ReviewRoutes(
+            Core core,
+            ReviewUseCases reviews,
+            MergeUseCases merges,
+            ReviewChanges changes,
+            LeaveOuts leaveOuts,
+            AutomaticMerges automatic) {
+        this.core = core;
         this.reviews = reviews;
         this.merges = merges;
-        this.rows = rows;
+        this.changes = changes;
+        this.leaveOuts = leaveOuts;
+        this.automatic = automatic;
     }
 
     public List<Route> routes() {
@@ -53,7 +61,21 @@ final class ReviewRoutes {
                 Route.of(ReviewEndpoints.OPEN_REVIEW, this::open)
                         .needs(AccessLevel.WRITE, "ask for a merge"),
                 Route.of(ReviewEndpoints.SHOW_REVIEW, this::get),
-                Route.of(ReviewEndpoints.LIST_REVIEW_CHANGES, this::changes),
+                Route.of(
+                        ReviewEndpoints.LIST_REVIEW_CHANGES,
+                        (call, request) -> changes.rows(call.principal(), request)),
+                Route.of(
+                        ReviewEndpoints.LIST_REVIEW_GROUPS,
+                        (call, request) -> changes.groups(call.principal(), request)),
+                Route.of(
+                                ReviewEndpoints.LEAVE_OUT,
+                                (call, request) ->
+                                        leaveOuts.leaveOut(
+                                                call.principal(),
+                                                request.graph(),
+                                                request.review(),
+                                                request.body()))
+                        .needs(AccessLevel.WRITE, "leave out rows"),
                 Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
                 Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)
                         .needs(AccessLevel.WRITE, "decide about conflicts"),
@@ -91,32 +113,17 @@ final class ReviewRoutes {
                         Parameters.branch(body.into()),
                         body.title(),
                         body.message().orElse(""));
-        return reviews.open(call.principal(), request.graph(), wanted, call.key());
+        String id = reviews.ask(call.principal(), request.graph(), wanted, call.key());
+        automatic.attempt(call.principal(), graph(call, request.graph()), id);
+        return reviews.get(call.principal(), request.graph(), id);
+    }
+
+    private Graph graph(Call call, String name) {
+        return core.authorizer().graph(call.principal(), AccessLevel.READ, "read a review", name);
     }
 
     private Review get(Call call, OfReview request) {
         return reviews.get(call.principal(), request.graph(), request.review());
-    }
-
-    /** The changes as the difference between the target branch and the result of the merge. */
-    private History.Diff changes(Call call, ListReviewChangesRequest request) {
-        var page =
-                reviews.changes(
-                        call.principal(),
-                        request.graph(),
-                        request.review(),
-                        RowRoutes.selection(request.selection()));
-        MergePreview preview = page.preview();
-        var views = List.of(preview.from(), preview.into());
-        return new History.Diff(
-                page.graph(),
-                preview.into().toString(),
-                preview.from().toString(),
-                GraphViews.counts(preview.counts()),
-                true,
-                rows.captioned(call.principal(), request.graph(), preview.changes(), views),
-                preview.next().isPresent(),
-                preview.next());
     }
 
     private Review.Conflicts conflicts(Call call, ListReviewConflictsRequest request) {
@@ -164,7 +171,7 @@ final class ReviewRoutes {
                         call.key());
         String graph = request.graph();
         // a review that the caller cannot see is refused before the reply begins
-        var _ = reviews.get(call.principal(), graph, request.review());
+        var _ = reviews.find(graph(call, graph), request.review());
         return Progress.written(
                 call,
                 progress ->

@@ -198,27 +198,50 @@ final class ReviewStore {
     }
 
     /** Records the merge of a review. Returns false if it had ended. */
-    public static boolean merged(Transaction tx, Events events, GraphId graph, String id, End end) {
+    public static boolean merged(Transaction tx, Events events, Graph of, String id, End end) {
+        GraphId graph = of.id();
         Optional<Review> open = find(tx, graph, id).filter(review -> review.state().isOpen());
-        open.ifPresent(review -> put(tx, events, graph, review.ended(State.MERGED, end)));
+        open.ifPresent(review -> {
+            put(tx, events, graph, review.ended(State.MERGED, end));
+            // a merge that the branch's own agent may make ends no hold
+            if (of.findBranch(tx, review.into())
+                    .filter(into -> into.rules().isProtected())
+                    .isPresent()) {
+                ReviewNotes.hold(tx, graph, review.from(), Optional.empty());
+            }
+        });
         return open.isPresent();
     }
 
-    /** Closes the reviews from and into a branch. */
-    public static void closeAll(
-            Transaction tx, Events events, GraphId graph, String branch, End end) {
+    static boolean hasOpenFrom(Reader reader, GraphId graph, String branch) {
+        return !reader.scan(
+                        KeyRange.below(SERVICE, Tuple.of("open-review", graph.value(), branch)),
+                        1,
+                        Reader.Direction.ASCENDING)
+                .isEmpty();
+    }
+
+    /** The ids of the open reviews from and into a branch. */
+    static List<String> openOf(Reader reader, GraphId graph, String branch) {
         var ids = new ArrayList<String>();
         for (Reader.Entry entry :
-                tx.stream(KeyRange.below(SERVICE, Tuple.of("open-review", graph.value())))) {
+                reader.stream(KeyRange.below(SERVICE, Tuple.of("open-review", graph.value())))) {
             Tuple key = entry.key().tuple();
             if (key.string(2).equals(branch) || key.string(3).equals(branch)) {
                 ids.add(entry.tuple().string(0));
             }
         }
-        ids.forEach(id ->
-                find(tx, graph, id)
-                        .ifPresent(
-                                review -> put(tx, events, graph, review.ended(State.CLOSED, end))));
+        return ids;
+    }
+
+    /** Closes the reviews from and into a branch. */
+    public static void closeAll(
+            Transaction tx, Events events, GraphId graph, String branch, End end) {
+        openOf(tx, graph, branch)
+                .forEach(id ->
+                        find(tx, graph, id)
+                                .ifPresent(review ->
+                                        put(tx, events, graph, review.ended(State.CLOSED, end))));
     }
 
     /** The decisions about conflicts, by the id of the conflict. */

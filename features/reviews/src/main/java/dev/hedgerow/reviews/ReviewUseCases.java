@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
  */
 public final class ReviewUseCases {
     private static final int TITLE_MAX = 200;
-    private static final int MESSAGE_MAX = 2_000;
+    static final int MESSAGE_MAX = 2_000;
     private static final int DECISIONS_MAX = 10_000;
     private static final String PREFIX = "rv_";
 
@@ -155,6 +155,11 @@ public final class ReviewUseCases {
      */
     public dev.hedgerow.api.Review open(
             Principal principal, String graph, OpenRequest request, Optional<String> key) {
+        return get(principal, graph, ask(principal, graph, request, key));
+    }
+
+    /** The same; returns the id. */
+    String ask(Principal principal, String graph, OpenRequest request, Optional<String> key) {
         Graph open = authorizer.branch(principal, "ask for a merge", graph, request.from());
         if (request.from().equals(request.into())) {
             throw invalid("A branch cannot be merged into itself: %s".formatted(request.from()));
@@ -180,15 +185,12 @@ public final class ReviewUseCases {
                         Optional.empty(),
                         Optional.empty());
         String act = "review %s %s".formatted(open.id(), request);
-        String id =
-                once.of(open.id())
-                        .execute(
-                                principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
-                        .text();
-        return get(principal, graph, id);
+        return once.of(open.id())
+                .execute(principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
+                .text();
     }
 
-    private static void limit(String what, String text, int max) {
+    static void limit(String what, String text, int max) {
         if (text.length() > max) {
             throw invalid("The %s has at most %,d characters".formatted(what, max));
         }
@@ -216,33 +218,42 @@ public final class ReviewUseCases {
         for (Review review : found.reviews()) {
             reviews.add(
                     deadline.passed(clock)
-                            ? ReviewViews.review(open, review, Optional.empty())
-                            : details(principal, open, review));
+                            ? view(open, review, Optional.empty(), false)
+                            : view(open, review, effect(principal, open, review), false));
         }
         return new dev.hedgerow.api.Review.Reviews(open.entry().name(), reviews, found.next());
     }
 
     public dev.hedgerow.api.Review get(Principal principal, String graph, String id) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
-        return details(principal, open, find(open, id));
+        Review review = find(open, id);
+        return view(open, review, effect(principal, open, review), true);
     }
 
-    private dev.hedgerow.api.Review details(Principal principal, Graph graph, Review review) {
+    private dev.hedgerow.api.Review view(
+            Graph graph,
+            Review review,
+            Optional<dev.hedgerow.api.Review.Effect> effect,
+            boolean isWhole) {
+        try (var now = core.store().snapshot()) {
+            return ReviewViews.review(now, graph, review, effect, isWhole);
+        }
+    }
+
+    private Optional<dev.hedgerow.api.Review.Effect> effect(
+            Principal principal, Graph graph, Review review) {
         if (!review.state().isOpen()) {
-            return ReviewViews.review(graph, review, Optional.empty());
+            return Optional.empty();
         }
         Map<String, Decision> decisions = decisions(graph, review);
         var effect =
                 ReviewEffects.available(
                         () -> effects.of(principal, graph, review.id(), merge(review, decisions)));
-        return ReviewViews.review(
-                graph,
-                review,
-                effect.map(each ->
-                        ReviewViews.effect(
-                                each,
-                                ReviewStore.digest(decisions),
-                                MergeRules.objection(principal, graph, review, each))));
+        return effect.map(each ->
+                ReviewViews.effect(
+                        each,
+                        ReviewStore.digest(decisions),
+                        MergeRules.objection(principal, graph, review, each)));
     }
 
     /**
@@ -293,19 +304,6 @@ public final class ReviewUseCases {
                         .charged(principal.account(), () -> open.previewMerge(request, listing)),
                 decisions(open, review),
                 limit);
-    }
-
-    /** A page of the changes that the merge would make, with the decisions of the review. */
-    MergeUseCases.NamedPreview changes(
-            Principal principal, String graph, String id, Difference.Selection selection) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
-        Review review = requireOpen(find(open, id));
-        var listing = new MergePreview.Page(selection, 0, Optional.empty());
-        MergeRequest request = merge(review, decisions(open, review));
-        var preview =
-                core.engine()
-                        .charged(principal.account(), () -> open.previewMerge(request, listing));
-        return new MergeUseCases.NamedPreview(open.entry().name(), preview);
     }
 
     /**
@@ -427,11 +425,17 @@ public final class ReviewUseCases {
                     if (!own) {
                         var _ = authorizer.branch(principal, action.name(), graph, review.into());
                     }
-                    var changed = new Changed(open.id(), review);
-                    ReviewStore.put(tx, events, open.id(), change.apply(tx, changed));
+                    Review next = change.apply(tx, new Changed(open.id(), review));
+                    if (next.state() == State.RETURNED
+                            || (next.state() == State.CLOSED
+                                    && !review.author().equals(principal.actor()))) {
+                        ReviewNotes.hold(
+                                tx, open.id(), review.from(), Optional.of(principal.actor()));
+                    }
+                    ReviewStore.put(tx, events, open.id(), next);
                     return id;
                 });
-        return ReviewViews.review(open, find(open, id), Optional.empty());
+        return view(open, find(open, id), Optional.empty(), true);
     }
 
     /**
@@ -451,7 +455,7 @@ public final class ReviewUseCases {
     }
 
     /** Ends a review after the merge of its branches, unless it has ended otherwise. */
-    void merged(Principal principal, GraphId graph, String id, Optional<CommitTimestamp> commit) {
+    void merged(Principal principal, Graph graph, String id, Optional<CommitTimestamp> commit) {
         var end = new End(principal.actor(), now(), commit, "");
         var _ = core.store().transact(tx -> ReviewStore.merged(tx, events, graph, id, end));
     }

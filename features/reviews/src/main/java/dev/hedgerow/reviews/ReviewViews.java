@@ -9,6 +9,7 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.reviews.ReviewUseCases.End;
+import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +20,14 @@ final class ReviewViews {
 
     /**
      * @param effect empty if the review has ended, or there was no time
+     * @param isWhole whether it has what was left out
      */
     static Review review(
-            Graph graph, ReviewUseCases.Review review, Optional<Review.Effect> effect) {
+            Reader now,
+            Graph graph,
+            ReviewUseCases.Review review,
+            Optional<Review.Effect> effect,
+            boolean isWhole) {
         return new Review(
                 review.id(),
                 graph.entry().name(),
@@ -43,7 +49,14 @@ final class ReviewViews {
                 review.end().map(End::actor),
                 review.end().map(end -> ResponseFormats.time(end.at())),
                 review.end().map(End::reason).filter(reason -> !reason.isEmpty()),
-                review.end().flatMap(End::commit).map(CommitTimestamp::toString));
+                review.end().flatMap(End::commit).map(CommitTimestamp::toString),
+                isWhole
+                        ? Optional.of(ReviewNotes.leftOut(now, graph.id(), review.id()))
+                                .filter(all -> !all.isEmpty())
+                        : Optional.empty(),
+                review.state().isOpen()
+                        ? ReviewNotes.notAutomatic(now, graph.id(), review.id())
+                        : Optional.empty());
     }
 
     /**

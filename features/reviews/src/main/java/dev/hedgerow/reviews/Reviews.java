@@ -1,9 +1,11 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.BranchExpiry;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.graph.Graph;
@@ -18,6 +20,8 @@ public final class Reviews implements Feature {
     private final ReviewUseCases reviews;
     private final Promotions promotions;
     private final ReviewPart part;
+    private final BranchExpiry expiry;
+    private final AutomaticMerges automatic;
     private final List<Route> routes;
 
     /**
@@ -28,7 +32,9 @@ public final class Reviews implements Feature {
         checks = new Checks(core.queries(), authorizer);
         reviews = new ReviewUseCases(core, authorizer, core.once(), checks, events);
         promotions = new Promotions(core, checks);
-        part = new ReviewPart(core, events);
+        var changes = new ReviewChanges(core, reviews);
+        part = new ReviewPart(core, events, changes);
+        expiry = core.branches().expiry();
         core.branches().include(part);
         core.actions()
                 .add(
@@ -42,6 +48,7 @@ public final class Reviews implements Feature {
                                     open.id().value(), open.branch(branch).name());
                         });
         var merges = new MergeUseCases(core, authorizer, reviews, core.branches(), checks);
+        automatic = new AutomaticMerges(core, reviews, merges, changes);
         var stored = new GraphQueryUseCases(core, authorizer, reviews);
         var releases = new ReleaseUseCases(core, authorizer, core.once(), promotions);
         var target =
@@ -56,7 +63,15 @@ public final class Reviews implements Feature {
                 Feature.join(
                         Stream.of(
                                 new MergeRoutes(core.rows(), merges).routes(),
-                                new ReviewRoutes(reviews, merges, core.rows()).routes(),
+                                new ReviewRoutes(
+                                                core,
+                                                reviews,
+                                                merges,
+                                                changes,
+                                                new LeaveOuts(core, events, reviews, changes),
+                                                automatic)
+                                        .routes(),
+                                new RuleRoutes(core).routes(),
                                 new GraphQueryRoutes(
                                                 stored, core.cypher(), core.environment().clock())
                                         .routes(),
@@ -72,12 +87,20 @@ public final class Reviews implements Feature {
 
     @Override
     public List<OperationType<?>> operationTypes() {
-        return List.of(promotions);
+        return List.of(promotions, expiry);
     }
 
     @Override
     public List<GraphPart> parts() {
-        return List.of(part);
+        return List.of(part, new GraphSettings());
+    }
+
+    public AutomaticMerges automatic() {
+        return automatic;
+    }
+
+    public BranchExpiry expiry() {
+        return expiry;
     }
 
     public Checks checks() {

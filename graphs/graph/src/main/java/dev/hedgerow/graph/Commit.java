@@ -1,7 +1,11 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -150,6 +154,31 @@ public record Commit(
                 Optional<Change.Kind> kind,
                 Optional<String> after,
                 int limit) {
+            /**
+             * Where the page before has ended.
+             *
+             * @throws HedgerowException INVALID_REQUEST for a text that no page has returned
+             */
+            public Optional<Key> position() {
+                return after.map(Selection::parse);
+            }
+
+            /** The inverse of {@link #position}. */
+            public static String textOf(Key position) {
+                return Base64.getUrlEncoder().withoutPadding().encodeToString(position.bytes());
+            }
+
+            private static Key parse(String position) {
+                try {
+                    return Key.wrap(Base64.getUrlDecoder().decode(position));
+                } catch (IllegalArgumentException _) {
+                    throw HedgerowException.of(
+                            Failure.INVALID_REQUEST,
+                            "'%s' is not a position: use the 'next' of the page before"
+                                    .formatted(position));
+                }
+            }
+
             /** All changes, to be applied: only rows of the system have their state before. */
             public static final Selection ALL = first(Integer.MAX_VALUE);
 

@@ -13,7 +13,6 @@ import dev.hedgerow.graph.merge.Merger;
 import dev.hedgerow.graph.merge.MissingCommits;
 import dev.hedgerow.graph.merge.Reversion;
 import dev.hedgerow.graph.migration.SchemaMigration;
-import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
@@ -232,11 +231,7 @@ public final class Graph {
         return createBranch(request, Branch.Quota.NONE);
     }
 
-    /**
-     * {@link #createBranch(CreateBranch)} within a quota.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException also LIMIT_EXCEEDED if the quota is exhausted
-     */
+    /** The same within a quota, beyond which it fails with LIMIT_EXCEEDED. */
     public Branch createBranch(CreateBranch request, Branch.Quota quota) {
         return branches.create(request, quota);
     }
@@ -246,11 +241,7 @@ public final class Graph {
         return branches.list(after, limit);
     }
 
-    /**
-     * The branch with this name.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND
-     */
+    /** The branch with this name; fails with BRANCH_NOT_FOUND. */
     public Branch branch(String name) {
         return branches.find(name);
     }
@@ -287,8 +278,8 @@ public final class Graph {
     }
 
     /**
-     * The number of commits that a branch contains and another one does not, at most {@link
-     * MissingCommits#MAX}.
+     * The number of commits in the log of a branch that another one does not contain, at most
+     * {@link MissingCommits#MAX}.
      */
     public int missingCommits(String in, String of) {
         return MissingCommits.count(graphContext, in, of);
@@ -357,17 +348,18 @@ public final class Graph {
 
     /** Previews a merge with its resolutions. The heads of the request have no effect. */
     public MergePreview previewMerge(MergeRequest request, MergePreview.Page listing) {
-        return merger.preview(request, listing);
+        return merger.preview(request, listing, Optional.empty());
     }
 
-    /**
-     * Previews a merge into an earlier state of the target branch, with all changes.
-     *
-     * @param into a commit of the target branch
-     * @throws dev.hedgerow.kernel.HedgerowException LIMIT_EXCEEDED beyond the current account
-     */
-    public MergePreview previewMerge(MergeRequest request, CommitTimestamp into) {
-        return merger.preview(request, into);
+    /** The same for an earlier commit of the target branch. */
+    public MergePreview previewMerge(
+            MergeRequest request, MergePreview.Page listing, CommitTimestamp into) {
+        return merger.preview(request, listing, Optional.of(into));
+    }
+
+    /** Empty if the base is merged from several states, or is on a deleted branch. */
+    public Optional<ViewAddress> mergeBase(String from, String into) {
+        return merger.base(from, into);
     }
 
     /** The same as {@link #merge(MergeRequest, MergeRequest.Progress)} without progress reports. */
@@ -435,6 +427,11 @@ public final class Graph {
         return writer.head(branch);
     }
 
+    /** The same in a transaction, which conflicts with the next commit. */
+    public CommitTimestamp head(Transaction tx, String branch) {
+        return branches.head(tx, branch);
+    }
+
     /**
      * The position of a commit of any branch, also beyond the retention.
      *
@@ -481,11 +478,7 @@ public final class Graph {
 
     /** Watches the branch's head. Create the watch, read the feed, then wait. */
     public Store.Watch watch(String branch) {
-        try (var now = graphContext.store().snapshot()) {
-            var record = BranchRecord.readable(now, graphContext.id(), branch);
-            var head = new BranchKeys(graphContext.id(), record.number()).head();
-            return graphContext.store().watch(KeyRange.single(head));
-        }
+        return branches.watch(branch);
     }
 
     /**

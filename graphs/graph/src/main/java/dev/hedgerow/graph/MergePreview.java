@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.store.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -58,13 +59,32 @@ public record MergePreview(
         return changes.stream().mapToLong(Sizes::inHeap).sum();
     }
 
+    /** Receives all changes of a preview, in any order. */
+    @FunctionalInterface
+    public interface Visitor {
+        /**
+         * @param position orders the changes, as in pages
+         * @param bytes of the values before and after the change
+         */
+        void visit(Key position, Change change, long bytes);
+    }
+
     /**
      * What a preview lists.
      *
      * @param conflicts the maximum number of conflicts
      * @param after the id of a conflict; only later ones are listed
+     * @param visitor also gets the changes that are not listed
      */
-    public record Page(Difference.Selection changes, int conflicts, Optional<String> after) {
+    public record Page(
+            Difference.Selection changes,
+            int conflicts,
+            Optional<String> after,
+            Optional<Visitor> visitor) {
+        public Page(Difference.Selection changes, int conflicts, Optional<String> after) {
+            this(changes, conflicts, after, Optional.empty());
+        }
+
         /** The first changes and conflicts. */
         public static final Page FIRST =
                 new Page(

@@ -2,10 +2,13 @@ package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.write.CommitRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.Transaction;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherwise resolves all other conflicts
  * @param ifHeads the merge is refused unless the branches have these heads
  * @param message at most 4,096 characters; empty for a default message with the branch
+ * @param inCommit joins the transaction of the commit; an exception from it ends the merge
  */
 public record MergeRequest(
         Source source,
@@ -26,7 +30,31 @@ public record MergeRequest(
         Heads ifHeads,
         String message,
         String actor,
-        Optional<IdempotencyKey> idempotencyKey) {
+        Optional<IdempotencyKey> idempotencyKey,
+        Consumer<Transaction> inCommit) {
+    public MergeRequest(
+            Source source,
+            String from,
+            String into,
+            Map<String, Resolution> resolutions,
+            Optional<Resolution> otherwise,
+            Heads ifHeads,
+            String message,
+            String actor,
+            Optional<IdempotencyKey> idempotencyKey) {
+        this(
+                source,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                ifHeads,
+                message,
+                actor,
+                idempotencyKey,
+                _ -> {});
+    }
+
     public MergeRequest {
         CommitRequest.limitMessage(message);
         resolutions = Collections.unmodifiableMap(new LinkedHashMap<>(resolutions));
@@ -78,12 +106,30 @@ public record MergeRequest(
 
     public MergeRequest source(Source other) {
         return new MergeRequest(
-                other, from, into, resolutions, otherwise, ifHeads, message, actor, idempotencyKey);
+                other,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                ifHeads,
+                message,
+                actor,
+                idempotencyKey,
+                inCommit);
     }
 
     public MergeRequest resolving(Map<String, Resolution> settled) {
         return new MergeRequest(
-                source, from, into, settled, otherwise, ifHeads, message, actor, idempotencyKey);
+                source,
+                from,
+                into,
+                settled,
+                otherwise,
+                ifHeads,
+                message,
+                actor,
+                idempotencyKey,
+                inCommit);
     }
 
     public MergeRequest otherwise(Resolution resolution) {
@@ -96,12 +142,36 @@ public record MergeRequest(
                 ifHeads,
                 message,
                 actor,
-                idempotencyKey);
+                idempotencyKey,
+                inCommit);
     }
 
     public MergeRequest ifHeads(Heads heads) {
         return new MergeRequest(
-                source, from, into, resolutions, otherwise, heads, message, actor, idempotencyKey);
+                source,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                heads,
+                message,
+                actor,
+                idempotencyKey,
+                inCommit);
+    }
+
+    public MergeRequest inCommit(Consumer<Transaction> work) {
+        return new MergeRequest(
+                source,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                ifHeads,
+                message,
+                actor,
+                idempotencyKey,
+                work);
     }
 
     /** The merge is refused unless this is the newest commit of {@code into}. */
@@ -111,7 +181,16 @@ public record MergeRequest(
 
     public MergeRequest message(String text) {
         return new MergeRequest(
-                source, from, into, resolutions, otherwise, ifHeads, text, actor, idempotencyKey);
+                source,
+                from,
+                into,
+                resolutions,
+                otherwise,
+                ifHeads,
+                text,
+                actor,
+                idempotencyKey,
+                inCommit);
     }
 
     /**
@@ -159,6 +238,8 @@ public record MergeRequest(
      * @param at a commit or time in the history of the branch
      * @param ifHead the revert is refused unless this is the newest commit of the branch
      * @param message at most 4,096 characters; empty for a default message
+     * @param part if only some rows return; {@code at} can then be any state that the branch
+     *     contains
      */
     public record RevertTo(
             String branch,
@@ -166,7 +247,25 @@ public record MergeRequest(
             Optional<CommitTimestamp> ifHead,
             String message,
             String actor,
-            Optional<IdempotencyKey> idempotencyKey) {
+            Optional<IdempotencyKey> idempotencyKey,
+            Optional<Part> part) {
+        public RevertTo(
+                String branch,
+                ViewAddress at,
+                Optional<CommitTimestamp> ifHead,
+                String message,
+                String actor,
+                Optional<IdempotencyKey> idempotencyKey) {
+            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty());
+        }
+
+        /**
+         * The rows to revert.
+         *
+         * @param inCommit as in a merge
+         */
+        public record Part(Set<EntityKey> rows, Consumer<Transaction> inCommit) {}
+
         /** A revert without conditions. */
         public static RevertTo of(String branch, ViewAddress at, String actor) {
             return new RevertTo(branch, at, Optional.empty(), "", actor, Optional.empty());

@@ -38,6 +38,8 @@
  *                                            whether it is protected, allows self-merges, is private,
  *                                            pending schema version or 0, and true if it has a source
  * graph 'bc'                                 number of the next branch
+ * graph 'bq'                                 at the last count for a quota: that number, the branches,
+ *                                            and the most of one actor
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
  * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
  * graph 'bh' name                            the row of a branch while its graph is deleted
@@ -69,6 +71,7 @@
  * graph branch 'k' stamp chunk               changed keys of a large commit, or of a load
  * graph branch 'm' branch                    up to which stamp this one has that branch's commits by
  *                                            merges, also through others; the commit of the merge
+ * graph branch 'r' other                     nothing: the other branch has rows that name this one
  * graph branch 's' branch                    empty: that branch is a fork of this one, or has merged it
  * </pre>
  *

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -11,6 +12,8 @@ import dev.hedgerow.client.GraphClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,8 +36,20 @@ public final class BranchCommands {
                             paramLabel = "VIEW",
                             defaultValue = GraphAddress.MAIN,
                             description = "A branch, a commit or a time")
-                    String from) {
-        History.Branch made = calls(graphAddress).createBranch(name, from);
+                    String from,
+            @Option(names = "--ttl", paramLabel = "TIME", description = RuleCommands.TTL)
+                    Optional<String> ttl,
+            @Option(names = "--delete-on-merge", description = RuleCommands.ON_MERGE)
+                    boolean onMerge) {
+        var body =
+                new History.CreateBranch(
+                        name, Optional.of(from), RuleCommands.lifetime(ttl, onMerge));
+        History.Branch made =
+                session.node()
+                        .call(
+                                BranchEndpoints.CREATE_BRANCH,
+                                new BranchEndpoints.CreateBranchRequest(
+                                        graphAddress.graph(), body));
         return session.answer(
                 made,
                 b ->
@@ -46,7 +61,7 @@ public final class BranchCommands {
     @Command(name = "list", description = "List the branches of a graph and their heads")
     int list(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
         List<History.Branch> branches = calls(graphAddress).branches();
-        Table table = Table.of("BRANCH", "HEAD", "FROM", "AT", "CREATED", "PROTECTED");
+        Table table = Table.of("BRANCH", "HEAD", "FROM", "AT", "CREATED", "PROTECTED", "ENDS");
         for (History.Branch branch : branches) {
             table.row(
                     branch.name(),
@@ -54,9 +69,12 @@ public final class BranchCommands {
                     branch.parent().orElse(""),
                     branch.forkedAt().orElse(""),
                     TextFormat.moment(branch.createdAt()),
-                    branch.allowSelfMerge()
-                            ? "yes, self-merge"
-                            : branch.isProtected() ? "yes" : "");
+                    branch.allowSelfMerge() ? "yes, self-merge" : branch.isProtected() ? "yes" : "",
+                    Stream.of(
+                                    TextFormat.moment(branch.expiresAt()),
+                                    branch.deleteOnMerge() ? "with its merge" : "")
+                            .filter(text -> !text.isEmpty())
+                            .collect(Collectors.joining(", or ")));
         }
         return session.answer(branches, b -> session.table(table, "There are no branches."));
     }

@@ -5,7 +5,6 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
-import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.OperationOutputs;
 import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.Table;
@@ -123,7 +122,7 @@ public final class HistoryCommands {
                 branch + TextFormat.moment(Optional.of(commit.at())),
                 commit.actor(),
                 change.op(),
-                CellFormat.change(change),
+                change.view().orElseThrow().details(),
                 commit.commit(),
                 commit.message());
     }

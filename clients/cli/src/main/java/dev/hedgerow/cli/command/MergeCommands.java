@@ -186,6 +186,10 @@ public final class MergeCommands {
      * @param action the words before the name of the branch that would change
      */
     void print(String action, History.MergePreview preview) {
+        print(action, preview, () -> changes(preview));
+    }
+
+    void print(String action, History.MergePreview preview, Runnable changes) {
         session.print(
                 "%s %s (%s): %s, %s"
                         .formatted(
@@ -197,6 +201,26 @@ public final class MergeCommands {
                                         ? "no conflicts"
                                         : TextFormat.plural(preview.inConflict(), "conflict")));
         preview.schema().forEach(step -> session.print("  schema: " + step));
+        changes.run();
+        if (!preview.conflicts().isEmpty()) {
+            conflicts(preview.conflicts()).print(session.terminal(), "  ");
+            preview.conflicts().stream()
+                    .filter(each -> each.property().isEmpty())
+                    .limit(SHOWN_CHANGES)
+                    .forEach(each -> session.print("  " + TextFormat.plain(each.problem())));
+        }
+        if (!preview.violations().isEmpty()) {
+            session.print("The merge would be rejected:");
+            preview.violations()
+                    .forEach(violation ->
+                            session.print("  " + TextFormat.plain(violation.toString())));
+        }
+        if (preview.next().isPresent()) {
+            session.print("  … and more conflicts");
+        }
+    }
+
+    private void changes(History.MergePreview preview) {
         List<History.Change> shown = preview.changes().stream().limit(SHOWN_CHANGES).toList();
         long changes = preview.counts().values().stream().mapToLong(Counts::all).sum();
         if (preview.changes().size() > SHOWN_CHANGES) {
@@ -212,22 +236,9 @@ public final class MergeCommands {
         if (!shown.isEmpty()) {
             ChangeTable.of(shown).print(session.terminal(), "  ");
         }
-        if (!preview.conflicts().isEmpty()) {
-            conflicts(preview.conflicts()).print(session.terminal(), "  ");
-            preview.conflicts().stream()
-                    .filter(each -> each.property().isEmpty())
-                    .limit(SHOWN_CHANGES)
-                    .forEach(each -> session.print("  " + each.problem()));
-        }
-        if (!preview.violations().isEmpty()) {
-            session.print("The merge would be rejected:");
-            preview.violations().forEach(violation -> session.print("  " + violation));
-        }
         if (changes > shown.size()) {
             long more = changes - shown.size();
             session.print("  … and %s more".formatted(TextFormat.plural(more, "change")));
-        } else if (preview.truncated()) {
-            session.print("  … and more conflicts");
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.hedgerow.cli.command;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.cli.session.GraphAddress;
@@ -25,12 +27,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands {@code review open|list|show|resolve|return|merge|undo|close}. */
+/** The commands {@code review open|list|show|changes|leave-out|resolve|return|merge|undo|close}. */
 @Command(
         name = "review",
         description = "Open, inspect and merge reviews (requests to merge a branch)")
 public final class ReviewCommands implements PlainCommand.Group {
-    private static final int CHANGES = 1_000;
 
     /** The places of violations that prevent even a preview. */
     private static final Set<String> WHOLE_MERGE = Set.of("schema", "history");
@@ -74,10 +75,17 @@ public final class ReviewCommands implements PlainCommand.Group {
                         .openReview(from, into, message.orElse(""));
         return session.answer(
                 opened,
-                r ->
-                        session.print(
-                                "Opened a review of %s into %s of %s: %s"
-                                        .formatted(r.from(), r.into(), r.graph(), r.id())));
+                r -> {
+                    session.print(
+                            "Opened a review of %s into %s of %s: %s"
+                                    .formatted(r.from(), r.into(), r.graph(), r.id()));
+                    r.merged()
+                            .ifPresent(commit -> session.print("Merged automatically: " + commit));
+                    r.notAutomatic()
+                            .ifPresent(why ->
+                                    session.print(
+                                            "It waits for a person. " + TextFormat.plain(why)));
+                });
     }
 
     @Command(name = "list", description = "List the reviews, newest first")
@@ -128,8 +136,14 @@ public final class ReviewCommands implements PlainCommand.Group {
             return 0;
         }
         Review.Conflicts conflicts = graph.reviewConflicts(id, Optional.empty());
+        var changes = new ReviewChangeList(session, review.graph(), id);
+        ChangeView.Groups groups =
+                changes.page(Optional.empty(), Optional.of(effect.intoCommit()), PageRequest.FIRST);
         new MergeCommands(session)
-                .print(preview(review, effect, graph.reviewChanges(id, CHANGES), conflicts));
+                .print(
+                        "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
+                        preview(review, effect, groups, conflicts),
+                        () -> changes.printFirst(groups));
         printDecisions(conflicts);
         list("The merge changes the checks: ", effect.changedChecks());
         list(
@@ -163,15 +177,18 @@ public final class ReviewCommands implements PlainCommand.Group {
 
     /** The merge with the decisions of the review, in the form of other previews. */
     private static History.MergePreview preview(
-            Review review, Review.Effect effect, History.Diff changes, Review.Conflicts conflicts) {
+            Review review,
+            Review.Effect effect,
+            ChangeView.Groups groups,
+            Review.Conflicts conflicts) {
         return new History.MergePreview(
                 review.graph(),
                 review.from(),
                 review.into(),
                 effect.fromCommit(),
                 effect.intoCommit(),
-                effect.counts(),
-                changes.changes(),
+                groups.summary(),
+                List.of(),
                 effect.schema().stream().map(Review.SchemaChange::change).toList(),
                 conflicts.conflicts().stream()
                         .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
@@ -221,6 +238,59 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 ? "Merge it with: " + merge
                                 : "%s. An administrator can merge anyway: %s --reason TEXT"
                                         .formatted(advice, merge));
+    }
+
+    @Command(
+            name = "changes",
+            description =
+                    "List all groups of changes of a review, or the rows of one with all their values")
+    int changes(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "REVIEW") String id,
+            @Parameters(
+                            paramLabel = "ID",
+                            arity = "0..1",
+                            description = "A group or a row; with --json, also its vectors")
+                    Optional<String> group,
+            @Option(
+                            names = "--label",
+                            paramLabel = "LABEL",
+                            description = "Only groups with this label or relationship type")
+                    Optional<String> label) {
+        if (group.isPresent() && label.isPresent()) {
+            throw UsageErrors.of("Give either an ID or --label");
+        }
+        var changes = new ReviewChangeList(session, graphAddress.graph(), id);
+        group.ifPresentOrElse(changes::printRows, () -> changes.printAll(label));
+        return 0;
+    }
+
+    @Command(
+            name = "leave-out",
+            description = "Take rows or groups out of a review, with a commit on its branch")
+    int leaveOut(
+            @Parameters(index = "0", paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(index = "1", paramLabel = "REVIEW") String id,
+            @Parameters(
+                            index = "2..*",
+                            arity = "1..*",
+                            paramLabel = "ID",
+                            description = "As 'review show' lists them")
+                    List<String> ids,
+            @Option(
+                            names = "--if-from",
+                            paramLabel = "COMMIT",
+                            required = true,
+                            description = "The commit that 'review show' has shown")
+                    String ifFrom,
+            @Option(names = "--reason", paramLabel = "TEXT", description = "For the author")
+                    Optional<String> reason,
+            @Option(
+                            names = "--with-dependents",
+                            description = "Also the rows that cannot stay without these")
+                    boolean withDependents) {
+        return new ReviewChangeList(session, graphAddress.graph(), id)
+                .leaveOut(new Review.LeaveOut(ids, ifFrom, reason, Optional.of(withDependents)));
     }
 
     @Command(name = "resolve", description = "Decide about conflicts of a review")
@@ -322,9 +392,26 @@ public final class ReviewCommands implements PlainCommand.Group {
                                 review.author(),
                                 review.from(),
                                 review.into(),
-                                review.message().isEmpty() ? "(no message)" : review.message()));
+                                review.message().isEmpty()
+                                        ? "(no message)"
+                                        : TextFormat.plain(review.message())));
         review.returned()
-                .ifPresent(back -> session.print("%s: %s".formatted(back.actor(), back.message())));
+                .ifPresent(back ->
+                        session.print(
+                                "%s: %s"
+                                        .formatted(
+                                                back.actor(), TextFormat.plain(back.message()))));
+        for (Review.LeftOut left : review.leftOut().orElse(List.of())) {
+            session.print(
+                    "%s has left out %s: %s"
+                            .formatted(
+                                    left.actor(),
+                                    TextFormat.plural(left.rows(), "row"),
+                                    TextFormat.plain(left.reason())));
+            left.changes().forEach(line -> session.print("  " + line));
+        }
+        review.notAutomatic()
+                .ifPresent(why -> session.print("It waits for a person. " + TextFormat.plain(why)));
         review.endedBy()
                 .ifPresent(actor -> session.print("%s by %s".formatted(review.state(), actor)));
     }

@@ -57,7 +57,7 @@ public final class DemoCommand {
             @Option(
                             names = "--agent",
                             description =
-                                    "Show an agent that builds and searches a memory on its branch")
+                                    "Show three agents whose changes a rule, a check and a person decide; downloads a model of 90 MB")
                     boolean agent,
             @Option(
                             names = "--fleet",
@@ -68,6 +68,11 @@ public final class DemoCommand {
         if (fleet && count != 1) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST, "--fleet has cells of one node: leave --nodes out");
+        }
+        if (agent && (fleet || count != 1)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "--agent runs on one node: leave --nodes and --fleet out");
         }
         if (count != 1 && count != CLUSTER) {
             throw HedgerowException.of(
@@ -93,6 +98,9 @@ public final class DemoCommand {
                         : count == 1
                                 ? new SingleNode(demoOutput, launcher, data, port, environment)
                                 : new DemoCluster(demoOutput, launcher, data, environment);
+        if (agent && nodes instanceof SingleNode single) {
+            single.forAgents();
+        }
         boolean keepRunning = false;
         try {
             var script =

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** One node, which is killed and started again in the last step. */
 final class SingleNode implements DemoNodes {
@@ -17,11 +18,21 @@ final class SingleNode implements DemoNodes {
     private final NodeProcess process;
     private final Path folder;
 
+    private String example = "flights \"MATCH (a:Airport) RETURN a.name LIMIT 5\"";
+
     SingleNode(
             DemoOutput demoOutput, Path launcher, Path folder, int port, Environment environment) {
         this.demoOutput = demoOutput;
         this.folder = folder;
         this.process = new NodeProcess(launcher, folder, port, environment);
+    }
+
+    /** Prepares the node for {@link AgentScript}. */
+    void forAgents() {
+        if (!System.getenv().containsKey("HEDGEROW_EMBEDDING_MODELS")) {
+            process.addFlags(List.of("--embedding-models", AgentScript.MODEL));
+        }
+        example = "memory \"MATCH (f:Fact) RETURN f.text\"";
     }
 
     @Override
@@ -75,8 +86,7 @@ final class SingleNode implements DemoNodes {
     @Override
     public void printSummary() {
         demoOutput.line("The server keeps running; its data is in %s.".formatted(folder));
-        demoOutput.line(
-                "Try:   hedgerow query flights \"MATCH (a:Airport) RETURN a.name LIMIT 5\"");
+        demoOutput.line("Try:   hedgerow query " + example);
         demoOutput.line("Stop:  kill %d".formatted(process.pid()));
         process.consoleLink().ifPresent(demoOutput::console);
     }

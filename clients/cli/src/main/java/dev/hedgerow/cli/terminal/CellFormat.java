@@ -1,17 +1,13 @@
 package dev.hedgerow.cli.terminal;
 
 import dev.hedgerow.api.Counts;
-import dev.hedgerow.api.History;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Formats JSON values for table cells. */
 public final class CellFormat {
-    private static final int LIST_CHARACTERS = 100;
 
     private CellFormat() {}
 
@@ -80,53 +76,6 @@ public final class CellFormat {
     /** {@code 3,376 Airport inserted, 2 Route deleted}. */
     public static String changes(Map<String, Counts> counts) {
         return counts(counts, false);
-    }
-
-    /**
-     * The properties of a changed row: {@code country: DE → CH} where they differ, all of them for
-     * an inserted or deleted row.
-     */
-    public static String change(History.Change change) {
-        List<String> fields = new ArrayList<>();
-        if (!change.op().equals("update")) {
-            Map<String, @Nullable Object> only =
-                    change.op().equals("delete")
-                            ? change.before().orElse(Map.of())
-                            : change.data().orElse(Map.of());
-            only.forEach((name, value) -> {
-                if (value != null) {
-                    fields.add(name + ": " + shown(value));
-                }
-            });
-            return String.join(", ", fields);
-        }
-        change.entity()
-                .filter(entity -> !entity.labels().equals(entity.labelsBefore()))
-                .ifPresent(entity ->
-                        fields.add(
-                                "labels: %s → %s"
-                                        .formatted(
-                                                text(entity.labelsBefore().orElse(null)),
-                                                text(entity.labels().orElse(null)))));
-        var names = new LinkedHashSet<>(change.before().orElse(Map.of()).keySet());
-        names.addAll(change.data().orElse(Map.of()).keySet());
-        for (String name : names) {
-            Object before = change.before().orElse(Map.of()).get(name);
-            Object now = change.data().orElse(Map.of()).get(name);
-            if (!Objects.equals(before, now)) {
-                fields.add("%s: %s → %s".formatted(name, shown(before), shown(now)));
-            }
-        }
-        return String.join(", ", fields);
-    }
-
-    private static String shown(@Nullable Object value) {
-        // an embedding would fill the screen
-        return value == null
-                ? "null"
-                : value instanceof List<?>
-                        ? TextFormat.cut(text(value), LIST_CHARACTERS)
-                        : text(value);
     }
 
     /**

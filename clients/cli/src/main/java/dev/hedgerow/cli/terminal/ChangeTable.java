@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.terminal;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
 import java.util.List;
 
@@ -11,18 +12,8 @@ public final class ChangeTable {
     public static Table of(List<History.Change> changes) {
         Table table = Table.of("CHANGE", "ROW", "PROPERTIES");
         for (History.Change change : changes) {
-            String row =
-                    change.edge().isEmpty()
-                            ? change.type() + " " + CellFormat.text(change.key())
-                            : "%s %s → %s"
-                                    .formatted(
-                                            change.edge(),
-                                            CellFormat.text(change.from()),
-                                            CellFormat.text(change.to()));
-            table.row(
-                    change.op(),
-                    change.entity().map(History.ChangedEntity::caption).orElse(row),
-                    CellFormat.change(change));
+            ChangeView view = change.view().orElseThrow();
+            table.row(change.op(), view.subject(), view.details());
         }
         return table;
     }

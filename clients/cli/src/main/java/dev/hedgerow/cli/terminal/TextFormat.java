@@ -74,7 +74,9 @@ public final class TextFormat {
                         case '\r' -> plain.append("\\r");
                         case '\t' -> plain.append("\\t");
                         default -> {
-                            if (Character.getType(c) == Character.CONTROL) {
+                            if (Character.getType(c) == Character.CONTROL
+                                    || between(c, 0x202a, 0x202e)
+                                    || between(c, 0x2066, 0x2069)) {
                                 plain.append(String.format("\\u%04x", c));
                             } else {
                                 plain.appendCodePoint(c);

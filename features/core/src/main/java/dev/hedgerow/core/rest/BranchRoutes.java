@@ -82,7 +82,8 @@ final class BranchRoutes {
         CreateBranch body = request.body();
         ViewAddress from = Parameters.view(body.from());
         String graph = name(principal, request.graph());
-        Branch branch = branches.create(principal, graph, body.name(), from, call.key());
+        Branch branch =
+                branches.create(principal, graph, body.name(), from, body.lifetime(), call.key());
         return branches.details(principal, graph, branch);
     }
 

@@ -163,6 +163,6 @@ public final class RowRoutes {
                 ResponseFormats.time(commit.commit().time()),
                 commit.commit().actor(),
                 commit.commit().message(),
-                RowViews.changes(commit.changes()));
+                RowViews.plain(commit.changes()));
     }
 }

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
@@ -16,7 +17,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Retains what later merges need: fork points and merge bases beyond the retention of the graph,
@@ -29,7 +32,9 @@ import java.util.TreeMap;
  * keeps its rows, like Git's commits after their ref is deleted, until all but one of them are
  * dropped.
  *
- * <p>The names of the protected timestamps are in the key space of the branch that needs them.
+ * <p>The names of the protected timestamps are in the key space of the branch that needs them. A
+ * fork of a head shares the merge bases of its ancestors, and gets its own protection only when one
+ * of them moves on (copy-on-write).
  */
 public final class BranchRetention {
     private BranchRetention() {}
@@ -39,10 +44,30 @@ public final class BranchRetention {
         var branches = new TreeMap<Long, BranchRecord>();
         BranchRecord.named(reader, graph).forEach(branch -> branches.put(branch.number(), branch));
         for (Entry entry : reader.stream(GraphKeys.detachedBranches(graph))) {
-            var branch = BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
+            var branch = decodeDetached(entry);
             branches.put(branch.number(), branch);
         }
         return branches;
+    }
+
+    static Optional<BranchRecord> detached(Reader reader, GraphId graph, long number) {
+        return reader.get(GraphKeys.detachedBranch(graph, number))
+                .map(BranchRetention::decodeDetached);
+    }
+
+    private static BranchRecord decodeDetached(Entry entry) {
+        return BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
+    }
+
+    /** The retained branches and tags that read the rows of this one. */
+    public static List<BranchRecord> descendants(Transaction tx, GraphId graph, long number) {
+        return number != BranchRecord.MAIN
+                        && numbers(tx, new BranchKeys(graph, number).successors()).stream()
+                                .allMatch(each -> each == BranchRecord.MAIN)
+                ? List.of()
+                : retained(tx, graph).values().stream()
+                        .filter(each -> each.descendsFrom(number))
+                        .toList();
     }
 
     /** Protects the versions of the ancestors that a new branch sees. */
@@ -58,6 +83,13 @@ public final class BranchRetention {
     public static void addSuccessor(Transaction tx, GraphId graph, long of, long successor) {
         if (of != BranchRecord.MAIN && of != successor) {
             tx.put(new BranchKeys(graph, of).successor(successor), Tuple.of());
+            addReferrer(tx, graph, successor, of);
+        }
+    }
+
+    private static void addReferrer(Transaction tx, GraphId graph, long of, long referrer) {
+        if (of != BranchRecord.MAIN && referrer != BranchRecord.MAIN) {
+            tx.put(new BranchKeys(graph, of).referrer(referrer), Tuple.of());
         }
     }
 
@@ -66,6 +98,7 @@ public final class BranchRetention {
             Transaction tx, GraphId graph, BranchKeys into, long from, CommitTimestamp seen) {
         // a concurrent drop of the branch would miss this protection
         tx.addReadConflict(GraphKeys.deletedBranch(graph, from));
+        addReferrer(tx, graph, from, into.branch());
         try {
             tx.protect(mergedName(into, from), GraphKeys.all(graph), seen);
         } catch (HedgerowException e) {
@@ -82,50 +115,56 @@ public final class BranchRetention {
         tx.put(
                 GraphKeys.detachedBranch(graph, deleted.number()),
                 Tuple.of(deleted.name(), deleted.value(false)));
-        Map<Long, BranchRecord> retained = retained(tx, graph);
+        var retained = new RetainedBranches(tx, graph, List.of(deleted));
         var open = new ArrayDeque<>(List.of(deleted.number()));
         while (!open.isEmpty()) {
             long number = open.pop();
-            if (tx.get(GraphKeys.detachedBranch(graph, number)).isEmpty()
-                    || retained.values().stream().anyMatch(other -> other.descendsFrom(number))) {
+            Optional<BranchRecord> detached = detached(tx, graph, number);
+            if (detached.isEmpty()) {
                 continue;
             }
-            List<Long> successors = successors(tx, new BranchKeys(graph, number));
-            successors.retainAll(retained.keySet());
-            if (successors.size() <= 1) {
-                retained.remove(number);
-                open.addAll(drop(tx, graph, number, successors, retained));
+            List<BranchRecord> successors =
+                    numbers(tx, new BranchKeys(graph, number).successors()).stream()
+                            .flatMap(each -> retained.find(each).stream())
+                            .toList();
+            // a fork is a successor
+            if (successors.size() <= 1
+                    && successors.stream().noneMatch(each -> each.descendsFrom(number))) {
+                retained.dropped(number);
+                open.addAll(drop(tx, graph, detached.get(), successors));
             }
         }
     }
 
-    private static List<Long> successors(Transaction tx, BranchKeys space) {
-        var successors = new ArrayList<Long>();
-        for (Entry entry : tx.stream(space.successors())) {
-            successors.add(GraphKeys.inBranch(entry.key()).number(1));
-        }
-        return successors;
+    private static List<Long> numbers(Reader reader, KeyRange links) {
+        var numbers = new ArrayList<Long>();
+        reader.stream(links)
+                .forEach(entry -> numbers.add(GraphKeys.inBranch(entry.key()).number(1)));
+        return numbers;
     }
 
     /** Removes a branch from the commit DAG. Returns its predecessors. */
     private static List<Long> drop(
-            Transaction tx,
-            GraphId graph,
-            long number,
-            List<Long> successors,
-            Map<Long, BranchRecord> others) {
+            Transaction tx, GraphId graph, BranchRecord branch, List<BranchRecord> successors) {
+        long number = branch.number();
+        var own = new BranchKeys(graph, number);
+        var related = new TreeSet<>(numbers(tx, own.referrers()));
+        related.addAll(numbers(tx, own.merges()));
+        branch.ancestors().forEach(each -> related.add(each.branch()));
+        successors.forEach(each -> related.add(each.number()));
         var predecessors = new ArrayList<Long>();
-        for (long other : others.keySet()) {
+        for (long other : related) {
             var space = new BranchKeys(graph, other);
             tx.delete(mergedName(space, number));
             tx.unprotect(mergedName(space, number));
+            tx.delete(space.referrer(number));
             if (tx.get(space.successor(number)).isPresent()) {
                 tx.delete(space.successor(number));
-                successors.forEach(successor -> addSuccessor(tx, graph, other, successor));
+                successors.forEach(successor -> addSuccessor(tx, graph, other, successor.number()));
                 predecessors.add(other);
             }
         }
-        tx.unprotect(new BranchKeys(graph, number).all());
+        tx.unprotect(own.all());
         tx.delete(GraphKeys.detachedBranch(graph, number));
         tx.put(GraphKeys.deletedBranch(graph, number), Tuple.of());
         return predecessors;

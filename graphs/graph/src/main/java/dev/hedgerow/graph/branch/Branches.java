@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Direction;
@@ -27,7 +28,10 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Creates, lists and deletes the branches of a graph. */
@@ -78,19 +82,26 @@ public final class Branches {
         };
     }
 
+    /** Counts the branches only if those of the last count and all created since reach a quota. */
     private void check(Transaction tx, String actor, Branch.Quota quota) {
-        if (quota.equals(Branch.Quota.NONE)) {
+        long next = GraphKeys.branchCount(tx, graphContext.id());
+        Key census = GraphKeys.branchCensus(graphContext.id());
+        Tuple last = tx.get(census).map(Entry::tuple).orElse(Tuple.of(1, 0, 0));
+        long since = next - last.number(0);
+        if (last.number(1) + since < quota.graph() && last.number(2) + since < quota.actor()) {
             return;
         }
         int all = 0;
-        int own = 0;
+        var byActor = new HashMap<>(Map.of(actor, 0));
         for (Entry entry : tx.stream(GraphKeys.branches(graphContext.id()))) {
-            Branch branch = decode(entry).branch();
-            if (!branch.name().equals(Branch.MAIN)) {
+            BranchRecord branch = decode(entry);
+            if (branch.number() != BranchRecord.MAIN) {
                 all++;
-                own += branch.actor().equals(actor) ? 1 : 0;
+                byActor.merge(branch.actor(), 1, Integer::sum);
             }
         }
+        tx.put(census, Tuple.of(next, all, Collections.max(byActor.values())));
+        int own = byActor.getOrDefault(actor, 0);
         if (all >= quota.graph()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
@@ -137,9 +148,11 @@ public final class Branches {
         ResolvedView resolvedView = ResolvedView.resolve(tx, graphContext, request.from());
         BranchRecord base = resolvedView.branch();
         List<BranchRecord.Ancestor> lineage = base.lineage(resolvedView.at());
-        if (tx.get(GraphKeys.tag(graphContext.id(), base.name()))
-                .filter(tag -> BranchRecord.ofTag(tag).number() == base.number())
-                .isPresent()) {
+        boolean isOfTag =
+                tx.get(GraphKeys.tag(graphContext.id(), base.name()))
+                        .filter(tag -> BranchRecord.ofTag(tag).number() == base.number())
+                        .isPresent();
+        if (isOfTag) {
             // a tag has no rows of its own, and can be deleted whatever was forked from it
             lineage = lineage.subList(1, lineage.size());
         }
@@ -163,7 +176,9 @@ public final class Branches {
                 BranchOverlay.snapshot(graphContext.id(), branch, tx)
                         .recordOf(graphContext.id(), branch);
         BranchRetention.keepForks(tx, graphContext.id(), branch);
-        MergeBase.inherit(tx, graphContext.id(), branch);
+        if (isOfTag || !(request.from() instanceof ViewAddress.Head)) {
+            MergeBase.inherit(tx, graphContext.id(), branch);
+        }
         return branch;
     }
 
@@ -196,6 +211,21 @@ public final class Branches {
     public Branch find(String name) {
         try (var now = graphContext.store().snapshot()) {
             return BranchRecord.read(now, graphContext.id(), name).branch();
+        }
+    }
+
+    public CommitTimestamp head(Transaction tx, String name) {
+        return BranchOverlay.of(
+                        graphContext.id(), BranchRecord.read(tx, graphContext.id(), name), tx)
+                .head();
+    }
+
+    public Store.Watch watch(String name) {
+        try (var now = graphContext.store().snapshot()) {
+            long number = BranchRecord.readable(now, graphContext.id(), name).number();
+            return graphContext
+                    .store()
+                    .watch(KeyRange.single(new BranchKeys(graphContext.id(), number).head()));
         }
     }
 
@@ -243,9 +273,11 @@ public final class Branches {
                     Failure.WRONG_STATE, "The branch main cannot be deleted: delete the graph");
         }
         BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
-        for (Entry entry : tx.stream(GraphKeys.branches(graphContext.id()))) {
-            BranchRecord other = decode(entry);
-            if (other.descendsFrom(branch.number())) {
+        for (BranchRecord other :
+                BranchRetention.descendants(tx, graphContext.id(), branch.number())) {
+            if (BranchRecord.find(tx, graphContext.id(), other.name())
+                    .filter(named -> named.number() == other.number())
+                    .isPresent()) {
                 throw HedgerowException.of(
                         Failure.WRONG_STATE,
                         "The branch '%s' was forked from '%s': delete it first"

@@ -2,16 +2,15 @@ package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit.Difference.Selection;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Sizes;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Tuple;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,6 +28,7 @@ public final class ChangePage {
     private final Selection selection;
     private final Optional<Key> after;
     private final TreeMap<Key, Change> kept = new TreeMap<>();
+    private Optional<MergePreview.Visitor> visitor = Optional.empty();
     private long bytes;
 
     /** The first position that did not fit. */
@@ -39,22 +39,20 @@ public final class ChangePage {
      */
     public ChangePage(Selection selection) {
         this.selection = selection;
-        this.after = selection.after().map(ChangePage::parse);
+        this.after = selection.position();
     }
 
-    private static Key parse(String position) {
-        try {
-            return Key.wrap(Base64.getUrlDecoder().decode(position));
-        } catch (IllegalArgumentException _) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "'%s' is not a position: use the 'next' of the page before"
-                            .formatted(position));
-        }
+    public ChangePage(MergePreview.Page listing) {
+        this(listing.changes());
+        visitor = listing.visitor();
     }
 
     /** Adds a change if it belongs to the page. */
     public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change) {
+        if (visitor.isPresent()) {
+            Change visited = change.get();
+            visitor.get().visit(position(ref), visited, Sizes.of(visited));
+        }
         if (selection.type().filter(wanted -> !isOf(ref, schema, wanted)).isPresent()
                 || selection.kind().filter(wanted -> wanted != kind).isPresent()) {
             return;
@@ -119,10 +117,7 @@ public final class ChangePage {
     /** The position of the next page; empty on the last one, and for a page without changes. */
     public Optional<String> next() {
         return hasMore() && selection.limit() > 0
-                ? Optional.of(
-                        Base64.getUrlEncoder()
-                                .withoutPadding()
-                                .encodeToString(kept.lastKey().bytes()))
+                ? Optional.of(Selection.textOf(kept.lastKey()))
                 : Optional.empty();
     }
 }

@@ -17,7 +17,6 @@ import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,7 @@ public final class NodeHistory {
         }
         var changes = new ArrayList<NodeChange>();
         for (NodeChange change : new Walk(timeline, key, _ -> false).before(before, limit)) {
-            var known = new VersionVector(Map.of());
+            var known = VersionVector.none();
             List<NodeChange> merged = merged(timeline, key, change, known, 0).orElse(List.of());
             changes.add(
                     new NodeChange(change.commit(), change.change(), change.complete(), merged));

@@ -1,7 +1,6 @@
 package dev.hedgerow.graph.load;
 
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.Ref;
@@ -19,11 +18,10 @@ public final class ListedChanges implements BulkLoadSink {
     /**
      * @param branchOverlay the branch before the changes
      */
-    public ListedChanges(
-            RowMapper rowMapper, BranchOverlay branchOverlay, Difference.Selection selection) {
+    public ListedChanges(RowMapper rowMapper, BranchOverlay branchOverlay, ChangePage page) {
         this.rowMapper = rowMapper;
         this.branchOverlay = branchOverlay;
-        this.page = new ChangePage(selection);
+        this.page = page;
     }
 
     public ChangePage page() {

@@ -4,7 +4,6 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.IdempotencyKey;
@@ -14,6 +13,7 @@ import dev.hedgerow.graph.Statement;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
+import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.open.RowIdentities;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -179,7 +179,7 @@ public final class Loader {
                     new ListedChanges(
                             input.rowMapper,
                             open.layers(),
-                            Difference.Selection.first(MergePreview.CHANGES_MAX));
+                            new ChangePage(MergePreview.Page.FIRST));
             var violations = new LoadViolations(VIOLATIONS_MAX);
             try (var writer = writer(listed, open, input, violations)) {
                 writer.write(input.sorter.sorted());

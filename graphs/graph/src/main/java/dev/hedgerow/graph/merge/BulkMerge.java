@@ -5,6 +5,7 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.ListedChanges;
 import dev.hedgerow.graph.load.LoadedTypes;
@@ -61,7 +62,7 @@ final class BulkMerge {
     MergePreview preview(
             MergeRequest request, MergePreview.Page listing, Supplier<MergeInputs> inputs) {
         try (var sides = inputs.get()) {
-            var listed = new ListedChanges(sides.rows(), sides.ours(), listing.changes());
+            var listed = new ListedChanges(sides.rows(), sides.ours(), new ChangePage(listing));
             Result result = run(sides, new Wanted(request, listing), listed, _ -> {});
             return new MergePreview(
                     sides.merged(),

@@ -1,14 +1,19 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** A state from the history of a branch, open until it is closed. */
@@ -16,8 +21,13 @@ final class EarlierState implements AutoCloseable {
     private final BranchSnapshot open;
     private final CommitTimestamp commit;
 
-    EarlierState(GraphContext graphContext, ViewAddress address) {
-        open = BranchSnapshot.open(graphContext, address);
+    private final GraphContext graphContext;
+    private final Optional<Set<EntityKey>> part;
+
+    EarlierState(GraphContext graphContext, MergeRequest.RevertTo request) {
+        this.graphContext = graphContext;
+        part = request.part().map(MergeRequest.RevertTo.Part::rows);
+        open = BranchSnapshot.open(graphContext, request.at());
         try {
             commit = open.layers().head();
         } catch (RuntimeException e) {
@@ -31,13 +41,18 @@ final class EarlierState implements AutoCloseable {
         return commit;
     }
 
+    /** The schema to return to. A part of the rows returns alone. */
+    int schemaVersion(BranchRecord branch) {
+        return part.isPresent() ? branch.schemaVersion() : rows().schemaVersion();
+    }
+
     BranchOverlay rows() {
         return open.layers();
     }
 
     /** Fails unless the branch has the commit in its history. */
     void checkIsIn(BranchOverlay branch, String name) {
-        if (branch.get(space -> space.commit(commit)).isEmpty()) {
+        if (part.isEmpty() && branch.get(space -> space.commit(commit)).isEmpty()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
                     "The branch '%s' does not have the commit %s in its history: see 'log', or merge the branch that has it"
@@ -52,6 +67,16 @@ final class EarlierState implements AutoCloseable {
      * @return false if it stopped early
      */
     boolean eachChangedSince(BranchOverlay branch, Predicate<Ref> more) {
+        if (part.isPresent()) {
+            var keys = new KeyParser(graphContext.rows(branch.schemaVersion()));
+            return part.get().stream()
+                    .<Ref>map(key ->
+                            switch (key) {
+                                case EntityKey.NodeKey node -> keys.ref(node);
+                                case EntityKey.EdgeKey edge -> keys.ref(edge);
+                            })
+                    .allMatch(more);
+        }
         return History.eachChangedSince(branch, MergeBase.commonUntil(branch, rows()), more);
     }
 

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.branch.BranchRetention;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.branch.RetainedBranches;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.load.JoinedRow;
 import dev.hedgerow.graph.storage.BranchKeys;
@@ -24,6 +25,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -58,22 +60,25 @@ public final class MergeBase {
     private final BranchOverlay merged;
     private final List<Candidate> best;
     private final State state;
-    private final Map<Long, BranchRecord> retained;
+    private final List<BranchRecord> branches;
+    private final RetainedBranches retained;
 
     private MergeBase(
             Reader now,
             Function<CommitTimestamp, Reader> past,
             GraphId graph,
             BranchOverlay into,
-            BranchOverlay merged) {
+            BranchOverlay merged,
+            List<BranchRecord> branches) {
         this.now = now;
         this.graph = graph;
         this.merged = merged;
+        this.branches = branches;
         this.ours = VersionVector.of(into);
         this.theirs = VersionVector.of(merged);
-        retained = BranchRetention.retained(now, graph);
+        retained = new RetainedBranches(now, graph, branches);
         var finder = new Finder(now, past, graph, retained);
-        best = finder.best(ours, theirs).orElseThrow(MergeBase::gone);
+        best = finder.best(ours.newestCommon(theirs)).orElseThrow(MergeBase::gone);
         state = finder.joined(best, 0);
     }
 
@@ -87,14 +92,16 @@ public final class MergeBase {
     /**
      * @param now a snapshot with both branches
      * @param past opens earlier snapshots
+     * @param branches the rows of both
      */
     static MergeBase find(
             Reader now,
             Function<CommitTimestamp, Reader> past,
             GraphId graph,
             BranchOverlay ours,
-            BranchOverlay theirs) {
-        return new MergeBase(now, past, graph, ours, theirs);
+            BranchOverlay theirs,
+            List<BranchRecord> branches) {
+        return new MergeBase(now, past, graph, ours, theirs, branches);
     }
 
     /** A state that both branches contain, or the merge of several such states. */
@@ -177,7 +184,7 @@ public final class MergeBase {
 
     /** The log entries that the merged branch contains, and the other state does not. */
     private Stream<Entry> commits(VersionVector since) {
-        return theirs.upTo().entrySet().stream()
+        return theirs.beyond(since).entrySet().stream()
                 .flatMap(branch -> {
                     var space = new BranchKeys(graph, branch.getKey());
                     KeyRange log =
@@ -222,11 +229,10 @@ public final class MergeBase {
 
     /** The rows that were changed by commits that only one of the states contains. */
     private boolean eachChanged(VersionVector without, VersionVector with, Predicate<Ref> more) {
-        for (var branch : with.upTo().entrySet()) {
+        for (var branch : with.beyond(without).entrySet()) {
             var layer = new Layer(new BranchKeys(graph, branch.getKey()), now);
             CommitTimestamp after = without.of(branch.getKey());
-            if (branch.getValue().isAfter(after)
-                    && !History.eachChangedBetween(layer, after, branch.getValue(), more)) {
+            if (!History.eachChangedBetween(layer, after, branch.getValue(), more)) {
                 return false;
             }
         }
@@ -240,28 +246,52 @@ public final class MergeBase {
     boolean bringsThirdBranches() {
         long source = merged.space().branch();
         return source != BranchRecord.MAIN
-                && theirs.upTo().entrySet().stream()
-                        .filter(each ->
-                                each.getKey() != source && retained.containsKey(each.getKey()))
-                        .anyMatch(each -> each.getValue().isAfter(ours.of(each.getKey())));
+                && theirs.beyond(ours).keySet().stream()
+                        .anyMatch(each -> each != source && retained.find(each).isPresent());
     }
 
     /** Records that the target branch contains all commits of the merged one. */
     void recordMerge(Transaction tx, BranchKeys into) {
         BranchRetention.addSuccessor(tx, graph, merged.space().branch(), into.branch());
-        for (BranchRecord branch : BranchRetention.retained(tx.snapshot(), graph).values()) {
-            CommitTimestamp seen = theirs.of(branch.number());
-            if (branch.number() != into.branch() && seen.isAfter(ours.of(branch.number()))) {
-                tx.putVersionstamped(
-                        GraphKeys.GRAPH,
-                        into.merged(branch.number()),
-                        Tuple.of(seen, Tuple.COMMIT_STAMP));
-                BranchRetention.keepMerged(tx, graph, into, branch.number(), seen);
+        var present = new RetainedBranches(tx.snapshot(), graph, branches);
+        var replaced = new TreeMap<Long, CommitTimestamp>();
+        Map<Long, CommitTimestamp> brought = theirs.beyond(ours);
+        brought.keySet()
+                .removeIf(branch -> branch == into.branch() || present.find(branch).isEmpty());
+        brought.keySet().forEach(branch -> replaced.put(branch, ours.of(branch)));
+        replaced.values().removeIf(CommitTimestamp.ZERO::equals);
+        handOver(tx, into, replaced);
+        brought.forEach((branch, seen) -> {
+            tx.putVersionstamped(
+                    GraphKeys.GRAPH, into.merged(branch), Tuple.of(seen, Tuple.COMMIT_STAMP));
+            BranchRetention.keepMerged(tx, graph, into, branch, seen);
+        });
+    }
+
+    /** Protects for the forks of a branch the merge bases that it is about to replace. */
+    private void handOver(Transaction tx, BranchKeys of, Map<Long, CommitTimestamp> replaced) {
+        if (replaced.isEmpty()) {
+            return;
+        }
+        // a concurrent fork reads and writes this key
+        tx.addReadConflict(GraphKeys.branchCount(graph));
+        tx.addWriteConflict(GraphKeys.branchCount(graph));
+        CommitTimestamp oldest = Collections.min(replaced.values());
+        for (BranchRecord fork : BranchRetention.descendants(tx, graph, of.branch())) {
+            if (oldest.isAfter(fork.ancestors().getFirst().upTo())) {
+                continue;
             }
+            VersionVector known = VersionVector.of(BranchOverlay.snapshot(graph, fork, tx));
+            replaced.forEach((branch, seen) -> {
+                if (known.of(branch).equals(seen)) {
+                    BranchRetention.keepMerged(
+                            tx, graph, new BranchKeys(graph, fork.number()), branch, seen);
+                }
+            });
         }
     }
 
-    /** Protects for a new branch the merge bases that it inherits from its ancestors. */
+    /** Protects for a fork from the past the merge bases that it inherits from its ancestors. */
     public static void inherit(Transaction tx, GraphId graph, BranchRecord fresh) {
         Map<Long, CommitTimestamp> inherited = new TreeMap<>();
         for (Ancestor ancestor : fresh.ancestors()) {
@@ -307,14 +337,15 @@ public final class MergeBase {
         private final Reader now;
         private final Function<CommitTimestamp, Reader> past;
         private final GraphId graph;
-        private final Map<Long, BranchRecord> branches;
-        private final Map<VersionVector, Optional<List<Candidate>>> found = new HashMap<>();
+        private final RetainedBranches branches;
+        private final Map<Map<Long, CommitTimestamp>, Optional<List<Candidate>>> found =
+                new HashMap<>();
 
         Finder(
                 Reader now,
                 Function<CommitTimestamp, Reader> past,
                 GraphId graph,
-                Map<Long, BranchRecord> branches) {
+                RetainedBranches branches) {
             this.now = now;
             this.past = past;
             this.graph = graph;
@@ -322,14 +353,15 @@ public final class MergeBase {
         }
 
         /** The newest commit of a branch that two states contain, and a timestamp that shows it. */
-        private record Tip(BranchRecord branch, CommitTimestamp commit, CommitTimestamp seen) {}
+        private record Tip(long branch, CommitTimestamp commit, CommitTimestamp seen) {}
 
         /**
          * The common states that no other common state contains, newest first. Empty if the store
          * no longer keeps one of them.
          */
         Optional<List<Candidate>> best(VersionVector one, VersionVector other) {
-            return found.computeIfAbsent(one.common(other), this::best);
+            VersionVector common = one.common(other);
+            return found.computeIfAbsent(common.upTo(), _ -> best(common));
         }
 
         private Optional<List<Candidate>> best(VersionVector common) {
@@ -339,15 +371,20 @@ public final class MergeBase {
             tips.sort(Comparator.comparing(Tip::commit).reversed());
             var best = new ArrayList<Candidate>();
             for (Tip tip : tips) {
-                long number = tip.branch().number();
+                long number = tip.branch();
                 if (best.stream()
-                        .allMatch(newer -> tip.commit().isAfter(newer.known().of(number)))) {
+                        .anyMatch(newer -> !tip.commit().isAfter(newer.known().of(number)))) {
+                    continue;
+                }
+                // a dropped branch is never the best
+                BranchRecord branch = branches.find(number).orElse(null);
+                if (branch != null) {
                     var space = new BranchKeys(graph, number);
                     Optional<Candidate> candidate =
-                            open(tip, tip.seen())
+                            open(branch, tip.seen())
                                     .or(() ->
                                             open(
-                                                    tip,
+                                                    branch,
                                                     ResolvedView.unchangedUntil(
                                                             now, space, tip.seen())));
                     if (candidate.isEmpty()) {
@@ -359,26 +396,22 @@ public final class MergeBase {
             return Optional.of(best);
         }
 
-        /**
-         * Empty for a dropped branch, which is never the best, and without a commit of the branch
-         * itself, because its parent then has everything.
-         */
+        /** Empty without a commit of the branch itself, because its parent then has everything. */
         private Optional<Tip> tip(long number, CommitTimestamp seen) {
-            BranchRecord branch = branches.get(number);
-            if (branch == null || seen.equals(CommitTimestamp.ZERO)) {
+            if (seen.equals(CommitTimestamp.ZERO)) {
                 return Optional.empty();
             }
             var space = new BranchKeys(graph, number);
             KeyRange log = space.log().before(space.commit(seen.next()));
             return now.scan(log, 1, Reader.Direction.DESCENDING).stream()
                     .findFirst()
-                    .map(entry -> new Tip(branch, entry.stamp(), seen));
+                    .map(entry -> new Tip(number, entry.stamp(), seen));
         }
 
-        private Optional<Candidate> open(Tip tip, CommitTimestamp at) {
+        private Optional<Candidate> open(BranchRecord branch, CommitTimestamp at) {
             try {
-                var layers = BranchOverlay.of(graph, tip.branch(), past.apply(at), past);
-                return Optional.of(new Candidate(tip.branch(), layers, VersionVector.of(layers)));
+                var layers = BranchOverlay.of(graph, branch, past.apply(at), past);
+                return Optional.of(new Candidate(branch, layers, VersionVector.of(layers)));
             } catch (HedgerowException e) {
                 if (e.failure() != Failure.HISTORY_GONE) {
                     throw e;

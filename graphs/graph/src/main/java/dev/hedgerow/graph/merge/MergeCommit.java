@@ -53,6 +53,7 @@ final class MergeCommit {
         Function<Transaction, Counts> withReceipt =
                 tx -> {
                     Counts counts = transaction.apply(tx);
+                    request.inCommit().accept(tx);
                     tx.setIdempotentResult(
                             new IdempotencyRecord(digest, counts, Optional.empty()).encode());
                     return counts;

@@ -110,7 +110,14 @@ sealed interface MergeSource {
             }
             schema = SchemaMerge.of(target.catalog(), context, from, target.into());
             theirs = BranchOverlay.of(context.id(), from, target.now(), target.past());
-            base = MergeBase.find(target.now(), target.past(), context.id(), target.ours(), theirs);
+            base =
+                    MergeBase.find(
+                            target.now(),
+                            target.past(),
+                            context.id(),
+                            target.ours(),
+                            theirs,
+                            List.of(from, target.into()));
         }
 
         @Override
@@ -274,7 +281,8 @@ sealed interface MergeSource {
                                             target.past(),
                                             context.id(),
                                             target.ours(),
-                                            base)
+                                            base,
+                                            List.of(baseState.branch(), target.into()))
                                     .state();
                 }
                 return ancestor.read(state -> MergeSides.has(state, ref) ? Map.of() : null) != null;

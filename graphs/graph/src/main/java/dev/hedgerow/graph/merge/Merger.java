@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.merge;
 
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergeOutcome;
@@ -27,6 +26,7 @@ import dev.hedgerow.graph.write.ChangeSetCommit;
 import dev.hedgerow.graph.write.ChangeSetReader;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -43,9 +43,6 @@ public final class Merger {
     /** The maximum number of changed keys in a merge that is one transaction. */
     static final int KEYS_MAX = 100_000;
 
-    private static final MergePreview.Page ALL_CHANGES =
-            new MergePreview.Page(Difference.Selection.ALL, 0, Optional.empty());
-
     private final GraphContext graphContext;
     private final BulkMerge large;
 
@@ -54,20 +51,37 @@ public final class Merger {
         this.large = new BulkMerge(graphContext);
     }
 
-    public MergePreview preview(MergeRequest request, MergePreview.Page listing) {
-        return preview(request, listing, Optional.empty());
+    /** See {@code Graph.mergeBase}. */
+    public Optional<ViewAddress> base(String from, String into) {
+        GraphId graph = graphContext.id();
+        return graphContext
+                .store()
+                .transact(tx -> {
+                    BranchRecord theirs = BranchRecord.readable(tx, graph, from);
+                    BranchRecord ours = BranchRecord.read(tx, graph, into);
+                    List<ValueOrigins.State> states =
+                            MergeBase.find(
+                                            tx.snapshot(),
+                                            BranchOverlay.past(graph, tx),
+                                            graph,
+                                            BranchOverlay.snapshot(graph, ours, tx),
+                                            BranchOverlay.snapshot(graph, theirs, tx),
+                                            List.of(theirs, ours))
+                                    .states();
+                    BranchRecord branch = states.getFirst().branch();
+                    return BranchRecord.find(tx, graph, branch.name())
+                            .filter(named ->
+                                    states.size() == 1 && named.number() == branch.number())
+                            .map(_ ->
+                                    new ViewAddress.AtTimestamp(
+                                            branch.name(), states.getFirst().at()));
+                });
     }
 
     /**
-     * Previews a merge into a state of the target branch, with all changes.
-     *
-     * @param into a commit of the target branch
+     * @param into an earlier commit of the target branch
      */
-    public MergePreview preview(MergeRequest request, CommitTimestamp into) {
-        return preview(request, ALL_CHANGES, Optional.of(into));
-    }
-
-    private MergePreview preview(
+    public MergePreview preview(
             MergeRequest request, MergePreview.Page listing, Optional<CommitTimestamp> into) {
         Supplier<MergeInputs> inputs = () -> new BranchMergeInputs(graphContext, request, into);
         try {
@@ -95,7 +109,7 @@ public final class Merger {
         attempt.plan();
         attempt.check();
         var tally = new Counts.Tally();
-        var changes = new ChangePage(listing.changes());
+        var changes = new ChangePage(listing);
         for (ChangeSet.StagedEntity entry : attempt.changeSet.all()) {
             if (entry.isChanged()) {
                 String type = attempt.rowMapper.typeName(entry.ref());

@@ -8,26 +8,36 @@ import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Reader;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Counts the commits that one branch contains and another one does not, also through merges. */
+/** The commits that one branch contains and another one does not. */
 public final class MissingCommits {
     /** The maximum number of commits that are counted. */
-    public static final int MAX = 1_000;
+    public static final int MAX = 100;
 
     private MissingCommits() {}
 
     /**
+     * Counts those in the log of the branch, where a merge is one commit.
+     *
      * @param in the branch that can lack commits
      * @param of the branch that has them
      */
     public static int count(GraphContext graphContext, String in, String of) {
-        return count(graphContext, in, of, _ -> true, MAX);
+        return count(graphContext, in, of, false, _ -> true, MAX);
     }
 
-    /** Whether the actor has made one of the commits. */
+    /** Whether the actor has made one of the commits, also of those that came through merges. */
     public static boolean anyBy(GraphContext graphContext, String in, String of, String actor) {
-        return count(graphContext, in, of, entry -> CommitCodec.authors(entry).contains(actor), 1)
+        return count(
+                        graphContext,
+                        in,
+                        of,
+                        true,
+                        entry -> CommitCodec.authors(entry).contains(actor),
+                        1)
                 > 0;
     }
 
@@ -35,6 +45,7 @@ public final class MissingCommits {
             GraphContext graphContext,
             String in,
             String of,
+            boolean withMerged,
             Predicate<Reader.Entry> counts,
             int max) {
         try (var one = BranchSnapshot.open(graphContext, new ViewAddress.Head(in));
@@ -42,7 +53,15 @@ public final class MissingCommits {
             VersionVector known = VersionVector.of(one.layers());
             Layer top = other.layers().layers().getFirst();
             int count = 0;
-            for (var branch : VersionVector.of(other.layers()).upTo().entrySet()) {
+            Map<Long, CommitTimestamp> tips =
+                    withMerged
+                            ? VersionVector.of(other.layers()).beyond(known)
+                            : other.layers().layers().stream()
+                                    .collect(
+                                            Collectors.toMap(
+                                                    each -> each.space().branch(),
+                                                    each -> each.reader().stamp()));
+            for (var branch : tips.entrySet()) {
                 CommitTimestamp last = known.of(branch.getKey());
                 if (count < max && branch.getValue().isAfter(last)) {
                     var space = new BranchKeys(graphContext.id(), branch.getKey());

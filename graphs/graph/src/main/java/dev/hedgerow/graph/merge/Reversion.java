@@ -47,7 +47,7 @@ public final class Reversion {
     /** The changes that the revert would make now. */
     public LoadRequest.Preview preview(MergeRequest.RevertTo request) {
         MergeRequest merge = merge(request);
-        try (var earlier = new EarlierState(graphContext, request.at())) {
+        try (var earlier = new EarlierState(graphContext, request)) {
             return smallOrLarge(
                     () ->
                             graphContext
@@ -80,7 +80,7 @@ public final class Reversion {
         byte[] digest =
                 IdempotencyRecord.digestOf(
                         "restore", request.branch(), request.at(), request.message());
-        try (var earlier = new EarlierState(graphContext, request.at())) {
+        try (var earlier = new EarlierState(graphContext, request)) {
             MergeOutcome outcome =
                     smallOrLarge(
                             () ->
@@ -127,7 +127,8 @@ public final class Reversion {
                 MergeRequest.Heads.into(request.ifHead()),
                 request.message().isEmpty() ? "revert to " + request.at() : request.message(),
                 request.actor(),
-                request.idempotencyKey());
+                request.idempotencyKey(),
+                tx -> request.part().ifPresent(part -> part.inCommit().accept(tx)));
     }
 
     private static WriteOutcome outcome(MergeOutcome outcome) {
@@ -159,7 +160,7 @@ public final class Reversion {
             this.tx = tx;
             branch = BranchRecord.read(tx, graphContext.id(), request.branch());
             ours = BranchOverlay.of(graphContext.id(), branch, tx);
-            schema = SchemaMerge.reverted(tx, graphContext, branch, earlier.rows().schemaVersion());
+            schema = SchemaMerge.reverted(tx, graphContext, branch, earlier.schemaVersion(branch));
             var schemas =
                     new MergeSchemas(graphContext, branch, ours, earlier.rows(), schema.rows());
             rowMapper = schemas.rows();

@@ -35,7 +35,7 @@ final class ReversionInputs extends MergeInputs {
             earlier.checkIsIn(ours(), branch);
             schema =
                     SchemaMerge.reverted(
-                            now(), graphContext, into(), earlier.rows().schemaVersion());
+                            now(), graphContext, into(), earlier.schemaVersion(into()));
         } catch (RuntimeException e) {
             close();
             throw e;

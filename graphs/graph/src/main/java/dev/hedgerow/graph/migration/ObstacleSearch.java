@@ -4,6 +4,7 @@ import dev.hedgerow.disk.KeyedBytes;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.SchemaMigrationResult;
+import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.load.KeyCopy;
 import dev.hedgerow.graph.load.ListedChanges;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -197,7 +198,8 @@ final class ObstacleSearch {
             keys.forEach(key -> skip(plan, key.before()));
             return;
         }
-        var nothing = new ListedChanges(target, stored, Difference.Selection.first(0));
+        var nothing =
+                new ListedChanges(target, stored, new ChangePage(Difference.Selection.first(0)));
         try {
             var _ =
                     new KeyCopy(context, stored, rows, target, keys)

@@ -192,6 +192,15 @@ public final class BranchKeys {
         return range("s");
     }
 
+    /** Records that the other branch has this one as its successor, or protects a state of it. */
+    public Key referrer(long other) {
+        return key(root.with("r", other));
+    }
+
+    public KeyRange referrers() {
+        return range("r");
+    }
+
     /** The last merges from all other branches. */
     public KeyRange merges() {
         return range("m");

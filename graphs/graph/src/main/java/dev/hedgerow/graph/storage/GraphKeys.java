@@ -89,6 +89,11 @@ public final class GraphKeys {
         return reader.get(branchCount(graph)).map(entry -> entry.tuple().number(0)).orElse(1L);
     }
 
+    /** What the last count of the branches has found. */
+    public static Key branchCensus(GraphId graph) {
+        return GRAPH.key(graph.value(), "bq");
+    }
+
     /** A branch of a deleted graph. */
     public static Key hiddenBranch(GraphId graph, String name) {
         return GRAPH.key(graph.value(), "bh", name);

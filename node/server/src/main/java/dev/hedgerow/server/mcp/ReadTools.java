@@ -11,9 +11,6 @@ import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.api.QueryEndpoints.QueryInGraph;
 import dev.hedgerow.api.QueryEndpoints.ValueForm;
-import dev.hedgerow.api.ReviewEndpoints;
-import dev.hedgerow.api.ReviewEndpoints.ListReviewsRequest;
-import dev.hedgerow.api.ReviewEndpoints.OfReview;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.DiffRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
@@ -32,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tools that read graphs and their history. */
@@ -41,7 +37,6 @@ final class ReadTools {
     static final int ROWS = 50;
     private static final int CHANGES = 50;
     private static final int COMMITS = 20;
-    private static final int REVIEWS = 20;
     private static final int HITS = 10;
     private static final int VALUE_CHARS = 500;
 
@@ -62,7 +57,7 @@ final class ReadTools {
                 "preview_merge",
                 ReadTools::preview,
                 "reviews",
-                ReadTools::reviews,
+                ReviewTool::answer,
                 "history",
                 ReadTools::history);
     }
@@ -291,10 +286,7 @@ final class ReadTools {
 
     /** Adds the changes that fit. */
     static Map<String, Object> changes(Map<String, Object> response, Map<String, Object> content) {
-        List<?> changes =
-                list(response, "changes").stream()
-                        .map(each -> differing((Map<?, ?>) each))
-                        .toList();
+        List<?> changes = brief(response);
         List<Object> shown = AnswerSize.fitting(changes);
         boolean truncated =
                 Boolean.TRUE.equals(response.get("truncated")) || shown.size() < changes.size();
@@ -308,51 +300,28 @@ final class ReadTools {
         return content;
     }
 
-    /** An update without the properties that stay. */
-    private static Map<?, ?> differing(Map<?, ?> change) {
-        if (!(change.get("before") instanceof Map<?, ?> before
-                && change.get("data") instanceof Map<?, ?> after)) {
-            return change;
-        }
-        var from = new LinkedHashMap<Object, @Nullable Object>();
-        var to = new LinkedHashMap<Object, @Nullable Object>();
-        Stream.concat(before.keySet().stream(), after.keySet().stream())
-                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .forEach(name -> {
-                    from.put(name, before.get(name));
-                    to.put(name, after.get(name));
-                });
-        var shown = new LinkedHashMap<Object, Object>(change);
-        shown.putAll(Map.of("before", from, "data", to));
-        return shown;
+    /** The changes with their keys, and their values as text. */
+    private static List<?> brief(Map<?, ?> response) {
+        return list(response, "changes").stream()
+                .map(each -> {
+                    Map<?, ?> change = (Map<?, ?>) each;
+                    var shown = fields(change, "op", "type", "edge", "key", "from", "to");
+                    shown.putAll(
+                            fields(
+                                    (Map<?, ?>) Objects.requireNonNull(change.get("view")),
+                                    "subject",
+                                    "details"));
+                    return shown;
+                })
+                .toList();
     }
 
-    private static ToolAnswer reviews(ToolCall call) {
-        Optional<String> id = call.optional("review");
-        Map<String, Object> response =
-                id.isPresent()
-                        ? call.send(
-                                ReviewEndpoints.SHOW_REVIEW, new OfReview(call.graph(), id.get()))
-                        : call.send(
-                                ReviewEndpoints.LIST_REVIEWS,
-                                new ListReviewsRequest(
-                                        call.graph(),
-                                        call.optional("state"),
-                                        PageRequest.first(REVIEWS)));
-        List<?> found = id.isPresent() ? List.of(response) : list(response, "reviews");
-        List<Object> shown = AnswerSize.fitting(found);
-        var content = fields(response, "graph");
-        content.put("reviews", shown);
-        boolean isReturned =
-                found.stream().anyMatch(each -> "returned".equals(((Map<?, ?>) each).get("state")));
-        if (isReturned) {
-            content.put(
-                    "next_step",
-                    "A reviewer returned a request: `returned` says what to change. Change the branch `from`, and call merge again.");
-        } else if (shown.size() < found.size() || response.containsKey("next")) {
-            content.put("next_step", "There are more reviews: select them with `state`.");
-        }
-        return new Content(content);
+    private static Map<String, Object> commit(Object commit) {
+        Map<?, ?> all = (Map<?, ?>) commit;
+        var shown = fields(all, "commit", "branch", "at", "actor", "message");
+        shown.put("changes", brief(all));
+        shown.put("merged", list(all, "merged").stream().map(ReadTools::commit).toList());
+        return shown;
     }
 
     private static ToolAnswer history(ToolCall call) {
@@ -372,7 +341,7 @@ final class ReadTools {
                                 call.optional("branch"),
                                 PageRequest.first(call.number("limit", COMMITS))));
         var content = fields(history, "graph", "complete");
-        List<?> commits = list(history, "commits");
+        List<?> commits = list(history, "commits").stream().map(ReadTools::commit).toList();
         List<Object> shown = AnswerSize.fitting(commits);
         content.put("commits", shown);
         if (shown.size() < commits.size()) {

@@ -17,6 +17,7 @@ import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
 import dev.hedgerow.api.Row;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.MutateRequest;
+import dev.hedgerow.api.Rules;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.api.SchemaEndpoints;
 import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
@@ -135,7 +136,17 @@ final class WriteTools {
     }
 
     private static ToolAnswer startBranch(ToolCall call) {
-        var body = new History.CreateBranch(call.text("name"), call.optional("from"));
+        Optional<Rules.Lifetime> lifetime =
+                Optional.of(
+                                new Rules.Lifetime(
+                                        call.optional("ttl_seconds")
+                                                .map(_ -> call.number("ttl_seconds", 0)),
+                                        Optional.of(call.flag("delete_on_merge"))))
+                        .filter(_ ->
+                                call.optional("ttl_seconds")
+                                        .or(() -> call.optional("delete_on_merge"))
+                                        .isPresent());
+        var body = new History.CreateBranch(call.text("name"), call.optional("from"), lifetime);
         Map<String, Object> branch =
                 call.send(
                         BranchEndpoints.CREATE_BRANCH, new CreateBranchRequest(call.graph(), body));
@@ -291,8 +302,13 @@ final class WriteTools {
         Map<String, Object> review =
                 call.send(ReviewEndpoints.OPEN_REVIEW, new OpenReviewRequest(call.graph(), body));
         var content = ReadTools.fields(review, "graph");
-        content.put("merged", false);
+        content.put("merged", "merged".equals(review.get("state")));
         content.put("review", String.valueOf(review.get("id")));
+        content.putAll(ReadTools.fields(review, "notAutomatic"));
+        if (review.get("merged") instanceof String commit) {
+            content.put("commit", commit);
+            return new Content(content);
+        }
         content.put(
                 "link",
                 "%s/g/%s/reviews/%s"

@@ -68,6 +68,18 @@ public record Features(
     void measure(MeterRegistry registry) {
         var meters = new Meters(this, registry);
         meters.counter(
+                "hedgerow.reviews.automatic",
+                "Reviews that a rule has merged",
+                reviews.automatic()::merged);
+        meters.counter(
+                "hedgerow.reviews.declined",
+                "Reviews that a rule has left to a person",
+                reviews.automatic()::declined);
+        meters.counter(
+                "hedgerow.branches.ended",
+                "Branches that their time to live or their merge has deleted",
+                reviews.expiry()::deleted);
+        meters.counter(
                 "hedgerow.webhook.deliveries",
                 "Events that receivers of webhooks have accepted",
                 automation::delivered);

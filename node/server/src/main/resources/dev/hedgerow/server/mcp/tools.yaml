@@ -21,7 +21,7 @@ types:
     additionalProperties: {type: object}
   changes:
     type: array
-    description: "The changed rows: op, the type and key (edges: from and to), before and data. An update has only the properties that differ."
+    description: "The changed rows: op, the type and key (edges: from and to), and its subject and details as text. Long values are cut: read them with query."
     items: {type: object}
   schema: {type: string, maxLength: 262144, description: "A whole schema in the schema language"}
   next_step: {type: string, description: What to do next or how to get the rest}
@@ -168,6 +168,8 @@ tools:
       graph: {is: graph}
       name: {is: branch}
       from: {is: view, optional: true}
+      ttl_seconds: {type: integer, optional: true, minimum: 1, maximum: 315360000, description: Deletes it so long after its last commit}
+      delete_on_merge: {type: boolean, optional: true}
       idempotency_key: {is: key, optional: true}
     output:
       graph: {type: string}
@@ -320,6 +322,7 @@ tools:
       idempotency_key: {is: key, optional: true}
     output:
       graph: {type: string}
+      notAutomatic: {type: string, optional: true, description: Why the rule of the branch has not merged it}
       merged: {type: boolean}
       commit: {type: string, optional: true}
       counts: {is: counts, optional: true}
@@ -330,16 +333,19 @@ tools:
   - name: reviews
     title: Read requests to merge
     description: |
-      Lists the requests to merge of a graph, the newest first, or shows one. A reviewer can return a request with a
-      message that says what to change, or close it with a `reason`. `effect` says what the merge would do, and which checks of the graph it fails.
+      Lists the requests to merge of a graph, the newest first, or shows one with its `changes`. A reviewer can return a request
+      with a message that says what to change, close it with a `reason`, or take rows out: `leftOut` says why. `effect` has what keeps it from being merged.
     effect: read
     input:
       graph: {is: graph}
       review: {type: string, optional: true, description: "Only this one, rv_…"}
       state: {type: string, optional: true, enum: [open, returned, merged, closed]}
+      after: {type: string, optional: true, description: "The `next` of the answer before"}
     output:
       graph: {type: string}
-      reviews: {type: array, items: {type: object, required: [id, state, from, into], properties: {id: {type: string}, state: {type: string}, from: {type: string}, into: {type: string}, title: {type: string}, returned: {type: object}, reason: {type: string}, effect: {type: object}}}}
+      reviews: {type: array, items: {type: object, required: [id, state, from, into], properties: {id: {type: string}, state: {type: string}, from: {type: string}, into: {type: string}, title: {type: string}, returned: {type: object}, reason: {type: string}, leftOut: {type: array}, effect: {type: object}}}}
+      changes: {type: string, optional: true, description: "A line for each row: + created, - deleted, ~ changed, with [-old-]{+new+} words"}
+      next: {type: string, optional: true}
       next_step: {is: next_step, optional: true}
 
   - name: history

@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.core.rest;
 
 import dev.hedgerow.kernel.FloatList;
 import java.util.ArrayList;
@@ -18,9 +18,9 @@ import tools.jackson.databind.annotation.JsonDeserialize;
  * Reads the parameters of a query, and packs lists of floats as it goes. Other bodies keep exact
  * decimals, since only the schema knows their types.
  */
-final class ParameterReader extends ValueDeserializer<Optional<Object>> {
+public final class ParameterReader extends ValueDeserializer<Optional<Object>> {
     /** Assigns this reader to a request. */
-    interface OfRequest {
+    public interface OfRequest {
         @JsonDeserialize(using = ParameterReader.class)
         Optional<Map<String, @Nullable Object>> parameters();
     }

@@ -1,0 +1,122 @@
+package dev.hedgerow.cli.command;
+
+import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.Optional;
+
+/** Prints the changes of a review, each after its id, and leaves some out. */
+record ReviewChangeList(Session session, String graph, String review) {
+    private static final String INDENT = " ".repeat(16);
+
+    ChangeView.Groups page(Optional<String> label, Optional<String> into, PageRequest page) {
+        return session.node()
+                .call(
+                        ReviewEndpoints.LIST_REVIEW_GROUPS,
+                        new ReviewEndpoints.ListReviewGroupsRequest(
+                                graph, review, label, into, page));
+    }
+
+    void printFirst(ChangeView.Groups groups) {
+        groups.groups().forEach(this::print);
+        if (!groups.groups().isEmpty()) {
+            session.print(
+                    "%s: hedgerow review changes %s %s [ID]"
+                            .formatted(
+                                    groups.next().isPresent() ? "There are more" : "All values",
+                                    graph,
+                                    review));
+            session.print(
+                    "Leave some out: hedgerow review leave-out %s %s ID… --if-from %s --reason TEXT"
+                            .formatted(graph, review, groups.fromCommit()));
+        }
+    }
+
+    private void print(ChangeView.Group group) {
+        session.print("  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
+    }
+
+    void printAll(Optional<String> label) {
+        Optional<String> into = Optional.empty();
+        Optional<String> after = Optional.empty();
+        do {
+            ChangeView.Groups page = page(label, into, PageRequest.of(Optional.empty(), after));
+            var _ = session.answer(page, each -> each.groups().forEach(this::print));
+            into = Optional.of(page.intoCommit());
+            after = page.next();
+        } while (after.isPresent());
+    }
+
+    void printRows(String group) {
+        Optional<String> into = Optional.empty();
+        Optional<String> after = Optional.empty();
+        do {
+            var selection =
+                    new RowEndpoints.Selection(
+                            Optional.empty(), Optional.empty(), PageRequest.FIRST.limit(), after);
+            History.Diff page =
+                    session.node()
+                            .call(
+                                    ReviewEndpoints.LIST_REVIEW_CHANGES,
+                                    new ReviewEndpoints.ListReviewChangesRequest(
+                                            graph, review, Optional.of(group), into, selection));
+            var _ = session.answer(page, each -> each.changes().forEach(this::print));
+            into = Optional.of(page.from());
+            after = page.next();
+        } while (after.isPresent());
+    }
+
+    private void print(History.Change change) {
+        ChangeView view = change.view().orElseThrow();
+        session.print(
+                "  %s  %s %s".formatted(view.id(), ChangeView.sign(change.op()), view.subject()));
+        for (ChangeView.Field field : view.fields()) {
+            field.before()
+                    .ifPresent(value ->
+                            session.print("%s  - %s: %s".formatted(INDENT, field.name(), value)));
+            field.after()
+                    .ifPresent(value ->
+                            session.print("%s  + %s: %s".formatted(INDENT, field.name(), value)));
+        }
+    }
+
+    /** Returns the exit code. */
+    int leaveOut(Review.LeaveOut request) {
+        Review.Trimmed trimmed =
+                session.node()
+                        .call(
+                                ReviewEndpoints.LEAVE_OUT,
+                                new ReviewEndpoints.LeaveOutRequest(graph, review, request));
+        var _ =
+                session.answer(
+                        trimmed,
+                        result -> {
+                            if (result.dependents() > 0) {
+                                session.print(
+                                        "What depends on them (%s):"
+                                                .formatted(
+                                                        TextFormat.plural(
+                                                                result.dependents(), "row")));
+                                result.changes().forEach(line -> session.print("  " + line));
+                            }
+                            session.print(
+                                    result.commit()
+                                            .map(commit ->
+                                                    "Left out %s. Merge the rest with: hedgerow review merge %s %s --if-from %s"
+                                                            .formatted(
+                                                                    TextFormat.plural(
+                                                                            result.rows(), "row"),
+                                                                    graph,
+                                                                    review,
+                                                                    commit))
+                                            .orElse(
+                                                    "Nothing was left out. To let these go too, add --with-dependents"));
+                        });
+        return trimmed.commit().isPresent() ? 0 : 1;
+    }
+}

@@ -1,0 +1,188 @@
+package dev.hedgerow.cli.command;
+
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.Rules;
+import dev.hedgerow.cli.session.GraphAddress;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.Table;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code rule list|merge|lifetime|caption}. */
+@Command(
+        name = "rule",
+        description = "Set automatic merges, the lifetime of branches, and captions")
+public final class RuleCommands {
+    static final String TTL = "Delete it so long after its last commit, such as 12h or 7d";
+    static final String ON_MERGE = "Delete it when it is merged into its parent";
+
+    private final Session session;
+
+    public RuleCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(name = "list", description = "List the rules of a graph")
+    int list(@Parameters(paramLabel = "GRAPH") GraphAddress graphAddress) {
+        return print(
+                session.node().call(ReviewEndpoints.SHOW_RULES, new OfGraph(graphAddress.graph())));
+    }
+
+    private int print(Rules.GraphRules rules) {
+        Table table = Table.of("RULE", "FOR", "SAYS");
+        rules.merges()
+                .forEach((branch, rule) ->
+                        table.row(
+                                "merge",
+                                branch,
+                                "%d rows, %d deletions; in an hour %d and %d; %s"
+                                        .formatted(
+                                                rule.rows(),
+                                                rule.deletions().orElseThrow(),
+                                                rule.rowsPerHour().orElseThrow(),
+                                                rule.deletionsPerHour().orElseThrow(),
+                                                rule.labels()
+                                                        .map(labels ->
+                                                                "only " + String.join(", ", labels))
+                                                        .orElse("any label"))));
+        rules.lifetimes()
+                .forEach((prefix, lifetime) ->
+                        table.row(
+                                "lifetime",
+                                prefix + "…",
+                                lifetime.ttlSeconds()
+                                                .map(ttl ->
+                                                        Duration.ofSeconds(ttl)
+                                                                        .toString()
+                                                                        .substring(2)
+                                                                        .toLowerCase(Locale.ROOT)
+                                                                + " after the last commit")
+                                                .orElse("no time to live")
+                                        + (lifetime.deleteOnMerge().orElse(false)
+                                                ? "; deleted by its merge"
+                                                : "")));
+        rules.captions().forEach((label, property) -> table.row("caption", label, property));
+        return session.answer(rules, _ -> session.table(table, "There are no rules."));
+    }
+
+    private int change(GraphAddress graphAddress, Rules.ChangeRules change) {
+        return print(
+                session.node()
+                        .call(
+                                ReviewEndpoints.CHANGE_RULES,
+                                new ReviewEndpoints.ChangeRulesRequest(
+                                        graphAddress.graph(), change)));
+    }
+
+    /** The entry that sets a rule, or with {@code --off} removes it. */
+    private static <T> Optional<Map<String, @Nullable T>> entry(
+            String name, Optional<T> rule, boolean off, String needed) {
+        if (rule.isPresent() == off) {
+            throw UsageErrors.of("Give either %s, or --off".formatted(needed));
+        }
+        return Optional.of(Collections.<String, @Nullable T>singletonMap(name, rule.orElse(null)));
+    }
+
+    @Command(
+            name = "merge",
+            description =
+                    "Merge small reviews into a protected branch without a person, if all checks pass")
+    int merge(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "BRANCH") String branch,
+            @Option(
+                            names = "--rows",
+                            paramLabel = "N",
+                            description = "The most changed rows in a review")
+                    Optional<Integer> rows,
+            @Option(
+                            names = "--deletions",
+                            paramLabel = "N",
+                            description = "The most deleted rows; default: 0")
+                    Optional<Integer> deletions,
+            @Option(
+                            names = "--rows-per-hour",
+                            paramLabel = "N",
+                            description = "Default: 100 times --rows")
+                    Optional<Integer> rowsPerHour,
+            @Option(
+                            names = "--deletions-per-hour",
+                            paramLabel = "N",
+                            description = "Default: 100 times --deletions")
+                    Optional<Integer> deletionsPerHour,
+            @Option(
+                            names = "--label",
+                            paramLabel = "LABEL",
+                            description =
+                                    "A label or relationship type that may change; default: any")
+                    @Nullable List<String> labels,
+            @Option(names = "--off", description = "Remove the rule") boolean off) {
+        Optional<List<String>> allowed = Optional.ofNullable(labels);
+        if (off
+                && Stream.of(deletions, rowsPerHour, deletionsPerHour, allowed)
+                        .anyMatch(Optional::isPresent)) {
+            throw UsageErrors.of("--off takes no limits");
+        }
+        var rule =
+                rows.map(most ->
+                        new Rules.MergeRule(
+                                most, deletions, rowsPerHour, deletionsPerHour, allowed));
+        return change(
+                graphAddress,
+                new Rules.ChangeRules(
+                        entry(branch, rule, off, "--rows"), Optional.empty(), Optional.empty()));
+    }
+
+    @Command(
+            name = "lifetime",
+            description = "Let the branches with a prefix end, also those that exist")
+    int lifetime(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "PREFIX") String prefix,
+            @Option(names = "--ttl", paramLabel = "TIME", description = TTL) Optional<String> ttl,
+            @Option(names = "--delete-on-merge", description = ON_MERGE) boolean onMerge,
+            @Option(names = "--off", description = "Remove the rule") boolean off) {
+        return change(
+                graphAddress,
+                new Rules.ChangeRules(
+                        Optional.empty(),
+                        entry(prefix, lifetime(ttl, onMerge), off, "--ttl or --delete-on-merge"),
+                        Optional.empty()));
+    }
+
+    static Optional<Rules.Lifetime> lifetime(Optional<String> ttl, boolean onMerge) {
+        Optional<Integer> seconds =
+                ttl.map(text ->
+                        Math.clamp(
+                                TokenCommands.Durations.parse(text).toSeconds(),
+                                0,
+                                Integer.MAX_VALUE));
+        return Optional.of(new Rules.Lifetime(seconds, Optional.of(onMerge)))
+                .filter(_ -> ttl.isPresent() || onMerge);
+    }
+
+    @Command(name = "caption", description = "Name the nodes of a label by a property")
+    int caption(
+            @Parameters(paramLabel = "GRAPH") GraphAddress graphAddress,
+            @Parameters(paramLabel = "LABEL") String label,
+            @Parameters(paramLabel = "PROPERTY", arity = "0..1") Optional<String> property,
+            @Option(names = "--off", description = "Remove the rule") boolean off) {
+        return change(
+                graphAddress,
+                new Rules.ChangeRules(
+                        Optional.empty(),
+                        Optional.empty(),
+                        entry(label, property, off, "a PROPERTY")));
+    }
+}

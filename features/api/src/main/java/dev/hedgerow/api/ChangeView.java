@@ -1,0 +1,100 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.Constraint;
+import dev.hedgerow.api.schema.SchemaName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A changed row as people and models read it. In all of its texts, backslashes and characters that
+ * are invisible or control a display are escaped.
+ *
+ * @param id names the row within a review
+ * @param label the labels, joined by colons, or the relationship type
+ * @param nodes the node, or the source and the target of a relationship
+ * @param fields the changed properties: texts first, identifiers and times last
+ * @param subject the label and the captions as text
+ * @param details the fields on one line. Long values are cut, and those that say little about a new
+ *     or deleted row are only counted.
+ */
+public record ChangeView(
+        String id,
+        String label,
+        List<Caption> nodes,
+        List<Field> fields,
+        String subject,
+        String details) {
+    /** The row on one line, after the sign of its change. */
+    public String line(String op) {
+        return "%s %s  %s".formatted(sign(op), subject, details).strip();
+    }
+
+    public static String sign(String op) {
+        return switch (op) {
+            case "insert" -> "+";
+            case "delete" -> "-";
+            default -> "~";
+        };
+    }
+
+    /**
+     * The name of a node.
+     *
+     * @param key only if another node of the review or page has a caption that looks the same
+     */
+    public record Caption(String text, Optional<String> key) {}
+
+    /**
+     * A property before and after the change; absent where the row has none.
+     *
+     * @param kind {@code row} stands for the labels, or for what the id was derived from
+     * @param words the difference of two texts
+     * @param similarity the cosine of two vectors
+     */
+    @SchemaName("ChangedField")
+    public record Field(
+            String name,
+            @Constraint(oneOf = {"row", "text", "value", "vector", "identifier"}) String kind,
+            Optional<String> before,
+            Optional<String> after,
+            Optional<List<Span>> words,
+            Optional<Double> similarity) {}
+
+    /** A part of a word diff. */
+    public record Span(@Constraint(oneOf = {"keep", "insert", "delete"}) String op, String text) {}
+
+    /**
+     * A created or deleted node with its relationships, the same change of many rows, or any other
+     * row alone.
+     *
+     * @param rows the number of all its rows
+     * @param many whether it has the same change of many rows
+     * @param title what it does; absent for one row
+     * @param samples its first rows, whose {@code before} and {@code data} lack the vectors
+     * @param text the title and the samples, on several lines
+     */
+    @SchemaName("ChangeGroup")
+    public record Group(
+            String id,
+            @Constraint(oneOf = {"insert", "update", "delete"}) String op,
+            long rows,
+            boolean many,
+            Optional<String> title,
+            List<History.Change> samples,
+            String text) {}
+
+    /**
+     * A page of the groups of a review, deletions first. Every row of the merge is in exactly one.
+     *
+     * @param summary the changes of the whole review by label
+     */
+    @SchemaName("ChangeGroupPage")
+    public record Groups(
+            String fromCommit,
+            String intoCommit,
+            Map<String, Counts> summary,
+            List<Group> groups,
+            Optional<String> next)
+            implements Paged {}
+}

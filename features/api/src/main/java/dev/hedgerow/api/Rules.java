@@ -1,0 +1,63 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.Constraint;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a graph does without a person, and how it names its nodes. No branch can change these. */
+public final class Rules {
+    private Rules() {}
+
+    /**
+     * Which reviews are merged when they are opened. They must also pass all checks, have no
+     * conflict, and change neither schema nor stored queries.
+     *
+     * @param rows the maximum number of changed rows in a review
+     * @param deletions the maximum number of deleted rows in a review. Default: 0.
+     * @param rowsPerHour of all reviews that the rule merges. Default: 100 times {@code rows}.
+     * @param deletionsPerHour default: 100 times {@code deletions}
+     * @param labels all that a changed node may have before and after, and the relationship types.
+     *     Default: any.
+     */
+    public record MergeRule(
+            @Constraint(min = 1, max = 10_000) int rows,
+            @Constraint(min = 0, max = 10_000) Optional<Integer> deletions,
+            @Constraint(min = 1, max = 100_000_000) Optional<Integer> rowsPerHour,
+            @Constraint(min = 0, max = 100_000_000) Optional<Integer> deletionsPerHour,
+            @Constraint(min = 1, max = 100) Optional<List<String>> labels) {}
+
+    /**
+     * When a branch is deleted.
+     *
+     * @param ttlSeconds after its last commit, unless it is protected, or has an open review, a
+     *     release, an operation or a fork
+     * @param deleteOnMerge by its merge, unless it has got another commit
+     */
+    public record Lifetime(
+            @Constraint(min = 1, max = 315_360_000) Optional<Integer> ttlSeconds,
+            @Constraint(byDefault = "false") Optional<Boolean> deleteOnMerge) {}
+
+    /**
+     * The rules of a graph.
+     *
+     * @param merges by the name of the protected branch
+     * @param lifetimes by a prefix of names, for branches that have none of their own. The longest
+     *     one applies.
+     * @param captions by label: the property that names its nodes
+     */
+    public record GraphRules(
+            Map<String, MergeRule> merges,
+            Map<String, Lifetime> lifetimes,
+            Map<String, String> captions) {}
+
+    /**
+     * Changes of the rules. An entry replaces the one of its name, null removes that, and others
+     * stay.
+     */
+    public record ChangeRules(
+            Optional<Map<String, @Nullable MergeRule>> merges,
+            Optional<Map<String, @Nullable Lifetime>> lifetimes,
+            Optional<Map<String, @Nullable String>> captions) {}
+}

@@ -1,0 +1,159 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Values;
+import java.text.Normalizer;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The captions of the nodes that some changes name. Nodes whose captions look the same get their
+ * keys, so that none can pose as another. Thread-safe once it is {@linkplain #complete complete}.
+ */
+public final class Captions {
+    private static final int LENGTH_MAX = 80;
+    private static final List<String> NAMING = List.of("name", "title", "label", "id");
+
+    /** Cyrillic and Greek letters, and digits, above the Latin letters that they resemble. */
+    private static final String CONFUSABLE = "авсеһніјкморԛѕтухԁԝαβεζηικμνορτυχϲ01il";
+
+    private static final String PROTOTYPES = "abcehhljkmopqstyxdwabezhlkmnoptyxcolll";
+
+    private static final Pattern IGNORED = Pattern.compile("[\\p{M}\\p{Z}]");
+
+    private final Map<String, String> properties;
+    private final Map<NodeKey, String> texts = new HashMap<>();
+    private final Set<NodeKey> ends = new HashSet<>();
+    private final Set<NodeKey> ambiguous = new HashSet<>();
+
+    /**
+     * @param properties by label, the one that names its nodes
+     */
+    public Captions(Map<String, String> properties) {
+        this.properties = properties;
+    }
+
+    public void add(ChangedRow row) {
+        if (row.change().key() instanceof NodeKey node) {
+            texts.put(node, text(node, row.last()));
+        } else {
+            ends.addAll(row.nodes());
+        }
+    }
+
+    /**
+     * Reads the ends of relationships that have not changed.
+     *
+     * @param views the first one that has a node names it
+     */
+    public Captions complete(List<GraphView> views) {
+        for (NodeKey end : ends) {
+            texts.computeIfAbsent(
+                    end,
+                    _ ->
+                            views.stream()
+                                    .flatMap(view -> RowViews.find(view, end).stream())
+                                    .findFirst()
+                                    .map(node ->
+                                            text(
+                                                    end,
+                                                    ChangedRow.State.of(
+                                                            node.type(), node.values())))
+                                    .orElseGet(() -> ValueTexts.cut(key(end), LENGTH_MAX)));
+        }
+        ends.clear();
+        var seen = new HashMap<String, NodeKey>();
+        texts.forEach((node, text) -> {
+            NodeKey other = seen.putIfAbsent(skeleton(text), node);
+            if (other != null) {
+                ambiguous.addAll(List.of(node, other));
+            }
+        });
+        return this;
+    }
+
+    /** A subset of the skeleton of Unicode TR 39. */
+    private static String skeleton(String text) {
+        var skeleton = new StringBuilder();
+        IGNORED.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT)
+                .codePoints()
+                .forEach(letter -> {
+                    int place = CONFUSABLE.indexOf(letter);
+                    skeleton.appendCodePoint(place < 0 ? letter : PROTOTYPES.charAt(place));
+                });
+        return skeleton.toString();
+    }
+
+    /**
+     * The property that names a node: the configured one, a usual one, a unique one, or any short
+     * text.
+     */
+    Optional<String> property(ChangedRow.State node) {
+        Map<String, Object> values = node.properties();
+        Predicate<String> names =
+                name ->
+                        values.get(name) instanceof Number
+                                || (values.get(name) instanceof String text && !text.isBlank());
+        Comparator<String> byLength =
+                Comparator.comparingInt(name -> String.valueOf(values.get(name)).length());
+        return Stream.concat(
+                        node.labels().stream()
+                                .flatMap(label -> Stream.ofNullable(properties.get(label))),
+                        NAMING.stream())
+                .filter(names)
+                .findFirst()
+                .or(() -> node.unique().stream().filter(names).min(byLength))
+                .or(() ->
+                        values.keySet().stream()
+                                .filter(name ->
+                                        values.get(name) instanceof String text
+                                                && !text.isBlank()
+                                                && !ValueTexts.isIdentifier(text))
+                                .min(byLength));
+    }
+
+    private String text(NodeKey key, ChangedRow.State node) {
+        return ValueTexts.cut(
+                property(node)
+                        .map(name -> String.valueOf(node.properties().get(name)))
+                        .orElseGet(() -> key(key)),
+                LENGTH_MAX);
+    }
+
+    private static String key(NodeKey node) {
+        return node.key().stream()
+                .map(each -> String.valueOf(Values.toJson(each, false)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** The caption without its key, by which rows are ordered. */
+    public String text(NodeKey node) {
+        return Objects.requireNonNull(texts.get(node));
+    }
+
+    ChangeView.Caption of(NodeKey node) {
+        return new ChangeView.Caption(
+                ValueTexts.escaped(text(node)),
+                Optional.of(node)
+                        .filter(ambiguous::contains)
+                        .map(_ ->
+                                (node.type().equals(OpenRow.NODE) ? "" : node.type())
+                                        + ValueTexts.of(node.key())));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Property;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change of a typed or an open graph in the same terms: labels, and properties by name.
+ *
+ * @param before empty for an insert
+ * @param after empty for a deletion
+ */
+public record ChangedRow(Change change, Optional<State> before, Optional<State> after) {
+    private static final int ID_BYTES = 6;
+
+    /**
+     * A node or a relationship.
+     *
+     * @param labels for a relationship, its type
+     * @param unique the names of the properties that identify it
+     * @param properties without nulls
+     */
+    public record State(List<String> labels, List<String> unique, Map<String, Object> properties) {
+        static State of(EntityType type, Map<Integer, Object> values) {
+            if (OpenRow.isOpen(type)) {
+                OpenRow row = OpenRow.of(values);
+                return new State(
+                        row.labels(),
+                        row.identity().stream()
+                                .map(part -> part.startsWith(".") ? part.substring(1) : part)
+                                .toList(),
+                        row.properties());
+            }
+            var properties = new LinkedHashMap<String, Object>();
+            for (Property each : type.properties()) {
+                Optional.ofNullable(values.get(each.number()))
+                        .ifPresent(value -> properties.put(each.name(), value));
+            }
+            Stream<Property> unique =
+                    type.shape().uniques().stream()
+                            .filter(each -> each.properties().size() == 1)
+                            .flatMap(each ->
+                                    type.properties().stream()
+                                            .filter(property ->
+                                                    each.properties().contains(property.number())));
+            return new State(
+                    List.of(type.declaredName()),
+                    Stream.concat(
+                                    type.key().size() == 1 ? type.key().stream() : Stream.empty(),
+                                    unique)
+                            .map(Property::name)
+                            .toList(),
+                    properties);
+        }
+
+        /** The labels as in Cypher, without the first colon. */
+        String label() {
+            return labels.isEmpty()
+                    ? "()"
+                    : labels.stream()
+                            .map(each -> ValueTexts.name(ValueTexts.escaped(each)))
+                            .collect(Collectors.joining(":"));
+        }
+    }
+
+    public static ChangedRow of(Change change) {
+        return switch (change) {
+            case Change.OfNode node ->
+                    new ChangedRow(
+                            change,
+                            node.before().map(each -> State.of(each.type(), each.values())),
+                            node.after().map(each -> State.of(each.type(), each.values())));
+            case Change.OfEdge edge ->
+                    new ChangedRow(
+                            change,
+                            edge.before().map(each -> State.of(each.type(), each.values())),
+                            edge.after().map(each -> State.of(each.type(), each.values())));
+        };
+    }
+
+    /** A short name for what a text stands for. */
+    public static String id(String text) {
+        return HexFormat.of().formatHex(Digests.sha256(text), 0, ID_BYTES);
+    }
+
+    /** Unlike {@code toString}, it tells apart keys whose texts contain the separators. */
+    public static String id(EntityKey key) {
+        return id(
+                key.type()
+                        + ValueTexts.of(
+                                switch (key) {
+                                    case EntityKey.NodeKey node -> node.key();
+                                    case EntityKey.EdgeKey edge ->
+                                            List.of(edge.from(), edge.to(), edge.key());
+                                }));
+    }
+
+    State last() {
+        return after.or(() -> before).orElseThrow();
+    }
+
+    /** The escaped labels that it has, or had before its deletion. */
+    public String label() {
+        return last().label();
+    }
+
+    /** The source and the target of a relationship, or else the node. */
+    public List<EntityKey.NodeKey> nodes() {
+        return switch (change) {
+            case Change.OfNode node -> List.of(node.key());
+            case Change.OfEdge changed -> {
+                Edge edge = changed.after().or(changed::before).orElseThrow();
+                yield List.of(edge.source(), edge.target());
+            }
+        };
+    }
+
+    static @Nullable Object value(Optional<State> state, String property) {
+        return state.map(each -> each.properties().get(property)).orElse(null);
+    }
+
+    /** The names of the properties that differ. */
+    List<String> differing() {
+        return Stream.concat(after.stream(), before.stream())
+                .flatMap(each -> each.properties().keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(value(before, name), value(after, name)))
+                .toList();
+    }
+
+    /** What an update does, whichever row it changes, such as {@code seen_at set}. */
+    public String effect() {
+        var parts = new ArrayList<String>();
+        if (!before.map(State::labels).equals(after.map(State::labels))) {
+            parts.add("labels changed from " + before.map(State::label).orElse(""));
+        }
+        differing().stream()
+                .sorted()
+                .forEach(name ->
+                        parts.add(
+                                ValueTexts.name(ValueTexts.escaped(name))
+                                        + (value(after, name) == null
+                                                ? " removed"
+                                                : value(before, name) == null
+                                                        ? " set"
+                                                        : " changed")));
+        return parts.isEmpty() ? "identity changed" : String.join(", ", parts);
+    }
+}

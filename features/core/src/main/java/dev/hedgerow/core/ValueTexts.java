@@ -1,0 +1,196 @@
+package dev.hedgerow.core;
+
+import com.github.difflib.DiffUtils;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
+import com.github.difflib.algorithm.myers.MyersDiff;
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.DeltaType;
+import dev.hedgerow.api.ChangeView.Span;
+import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.schema.Json;
+import dev.hedgerow.schema.Values;
+import dev.hedgerow.schema.Vector;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Values as texts that are safe to show: none can control a terminal or hide a character. */
+public final class ValueTexts {
+    /** A longer list of numbers is shown as a vector. */
+    private static final int NUMBERS_MAX = 32;
+
+    /** Myers' algorithm takes quadratic time in the number of differing words. */
+    private static final int EDITS_MAX = 200;
+
+    private static final int WORDS_MAX = 20_000;
+    private static final Pattern WORD = Pattern.compile("(?<=\\S)(?=\\s)");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
+    private static final Pattern IDENTIFIER =
+            Pattern.compile(
+                    "\\p{XDigit}{8}-?\\p{XDigit}{4}[-\\p{XDigit}]{20,52}|\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[-+:.\\dZ]{2,24}");
+
+    /**
+     * Controls, formats, separators, unassigned code points, and letters and marks without a glyph.
+     */
+    private static final Pattern INVISIBLE =
+            Pattern.compile(
+                    "[\\\\\\p{C}\\p{Zl}\\p{Zp}\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{2800}\\x{3164}\\x{FE00}-\\x{FE0E}\\x{FFA0}\\x{E0100}-\\x{E01EF}]");
+
+    private ValueTexts() {}
+
+    public static String escaped(String text) {
+        return INVISIBLE
+                .matcher(text)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(
+                                switch (found.group()) {
+                                    case "\\" -> "\\\\";
+                                    case "\n" -> "\\n";
+                                    case "\t" -> "\\t";
+                                    default -> "\\u{%X}".formatted(found.group().codePointAt(0));
+                                }));
+    }
+
+    /** An escaped text in double quotes. */
+    static String quoted(String escaped) {
+        return '"' + escaped.replace("\"", "\\\"") + '"';
+    }
+
+    /** An escaped name as in Cypher. */
+    static String name(String escaped) {
+        return NAME.matcher(escaped).matches() ? escaped : '`' + escaped.replace("`", "``") + '`';
+    }
+
+    /** At most so many code points, and an ellipsis in place of the others. */
+    public static String cut(String text, int max) {
+        return text.codePointCount(0, text.length()) <= max
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, max)) + "…";
+    }
+
+    /** A value of a row, with its texts in quotes. */
+    static String of(@Nullable Object value) {
+        Optional<double[]> vector = vector(value);
+        return vector.isPresent()
+                ? "vector(%d)".formatted(vector.get().length)
+                : switch (value) {
+                    case String text -> quoted(escaped(text));
+                    case Json(String text) -> escaped(text);
+                    case List<?> list ->
+                            list.stream()
+                                    .map(ValueTexts::of)
+                                    .collect(Collectors.joining(", ", "[", "]"));
+                    case Map<?, ?> map ->
+                            map.entrySet().stream()
+                                    .map(each ->
+                                            name(escaped(each.getKey().toString()))
+                                                    + ": "
+                                                    + of(each.getValue()))
+                                    .collect(Collectors.joining(", ", "{", "}"));
+                    case null, default -> {
+                        Object json = Values.toJson(value, false);
+                        yield escaped(
+                                String.valueOf(
+                                        json instanceof Map<?, ?> tagged
+                                                ? tagged.values().iterator().next()
+                                                : json));
+                    }
+                };
+    }
+
+    static boolean isIdentifier(Object value) {
+        return value instanceof UUID
+                || value instanceof Instant
+                || value instanceof ZonedDateTime
+                || value instanceof LocalDateTime
+                || (value instanceof String text && IDENTIFIER.matcher(text).matches());
+    }
+
+    public static Optional<double[]> vector(@Nullable Object value) {
+        return switch (value) {
+            case Vector(float[] components) -> vector(new FloatList(components));
+            case List<?> list
+                    when list.size() > NUMBERS_MAX
+                            && list.stream().allMatch(Number.class::isInstance) ->
+                    Optional.of(
+                            list.stream()
+                                    .mapToDouble(each -> ((Number) each).doubleValue())
+                                    .toArray());
+            case null, default -> Optional.empty();
+        };
+    }
+
+    /** Empty for different dimensions, and without a direction. */
+    static Optional<Double> cosine(double[] one, double[] other) {
+        if (one.length != other.length) {
+            return Optional.empty();
+        }
+        return Optional.of(dot(one, other) / Math.sqrt(dot(one, one) * dot(other, other)))
+                .filter(Double::isFinite);
+    }
+
+    private static double dot(double[] one, double[] other) {
+        return IntStream.range(0, one.length).mapToDouble(i -> one[i] * other[i]).sum();
+    }
+
+    /** The escaped word diff; empty if the texts have less than a third in common. */
+    static Optional<List<Span>> words(String before, String after) {
+        List<String> old = List.of(WORD.split(before, WORDS_MAX));
+        List<AbstractDelta<String>> deltas;
+        try {
+            deltas =
+                    DiffUtils.diff(
+                                    old,
+                                    List.of(WORD.split(after, WORDS_MAX)),
+                                    new MyersDiff<String>(),
+                                    new EditLimit(),
+                                    true)
+                            .getDeltas();
+        } catch (CancellationException _) {
+            return Optional.empty();
+        }
+        var spans = new ArrayList<Span>();
+        int kept = 0;
+        for (AbstractDelta<String> delta : deltas) {
+            String source = String.join("", delta.getSource().getLines());
+            if (delta.getType() == DeltaType.EQUAL) {
+                kept += source.length();
+                spans.add(new Span("keep", escaped(source)));
+            } else {
+                spans.add(new Span("delete", escaped(source)));
+                spans.add(
+                        new Span("insert", escaped(String.join("", delta.getTarget().getLines()))));
+            }
+        }
+        spans.removeIf(span -> span.text().isEmpty());
+        return 3L * kept > Math.min(before.length(), after.length())
+                ? Optional.of(spans)
+                : Optional.empty();
+    }
+
+    private static final class EditLimit implements DiffAlgorithmListener {
+        @Override
+        public void diffStart() {}
+
+        @Override
+        public void diffStep(int edits, int max) {
+            if (edits > EDITS_MAX) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        public void diffEnd() {}
+    }
+}

@@ -1,0 +1,266 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphViews;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewNotes.Amount;
+import dev.hedgerow.reviews.ReviewNotes.Rule;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Merges a review that stays within the rule of its target branch. The checks run on the head into
+ * which it is merged, and the transaction of the merge reads the rule, the review and what the hour
+ * has used. So no race lets through what the rule forbids; the turns only spare the repetitions.
+ */
+public final class AutomaticMerges {
+    private final Core core;
+    private final ReviewUseCases reviews;
+    private final MergeUseCases merges;
+    private final ReviewChanges changes;
+    private final Turns<List<Object>> turns = new Turns<>();
+    private final LongAdder merged = new LongAdder();
+    private final LongAdder declined = new LongAdder();
+
+    AutomaticMerges(
+            Core core, ReviewUseCases reviews, MergeUseCases merges, ReviewChanges changes) {
+        this.core = core;
+        this.reviews = reviews;
+        this.merges = merges;
+        this.changes = changes;
+    }
+
+    /** The review needs a person. */
+    private static final class Declined extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Declined(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
+    private static void require(boolean holds, String otherwise, Object... values) {
+        if (!holds) {
+            throw new Declined(String.format(Locale.ROOT, otherwise, values));
+        }
+    }
+
+    /**
+     * Merges a review that was just opened, or records why not. Without a rule, it does neither.
+     */
+    void attempt(Principal author, Graph graph, String id) {
+        Review review = reviews.find(graph, id);
+        Optional<Rule> rule = core.store().transact(tx -> rule(tx, graph, review.into()));
+        if (!review.state().isOpen()) {
+            return;
+        }
+        Optional<String> reason;
+        try {
+            reason =
+                    rule.flatMap(each ->
+                            turns.take(
+                                    List.of(graph.id(), review.into()),
+                                    () -> merge(author, graph, review, each)));
+        } catch (Declined e) {
+            reason = Optional.ofNullable(e.getMessage());
+        } catch (HedgerowException e) {
+            // the message could quote rows
+            reason =
+                    Optional.of(
+                            "Its merge has failed with %s: open it again"
+                                    .formatted(e.failure().code()));
+        }
+        if (rule.isPresent()) {
+            (reason.isEmpty() ? merged : declined).increment();
+        }
+        Optional<String> why = reason;
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            if (!ReviewNotes.notAutomatic(tx, graph.id(), id).equals(why)) {
+                                ReviewNotes.putNotAutomatic(tx, graph.id(), id, why);
+                            }
+                            return id;
+                        });
+    }
+
+    private static Optional<Rule> rule(Reader reader, Graph graph, String branch) {
+        return ReviewNotes.rule(reader, graph.id(), branch)
+                .filter(_ ->
+                        graph.findBranch(reader, branch)
+                                .filter(each -> each.rules().isProtected())
+                                .isPresent());
+    }
+
+    private Optional<String> merge(Principal author, Graph graph, Review review, Rule rule) {
+        core.authorizer().checkStorage(author);
+        var _ = core.store().transact(tx -> requireUntouched(tx, graph, review, rule));
+        var principal =
+                new Principal(
+                        author.token(),
+                        author.account(),
+                        "rule of " + review.into(),
+                        author.tenant(),
+                        author.right(),
+                        author.scope());
+        var amount = new AtomicReference<>(new Amount(0, 0));
+        MergeRequest plain = MergeRequest.of(review.from(), review.into(), principal.actor());
+        MergeRequest request =
+                plain.message(
+                                "%s\n\nMerged automatically by the rule that %s has set for %s: at most %d rows and %d deletions"
+                                        .formatted(
+                                                MergeUseCases.message(review),
+                                                rule.actor(),
+                                                review.into(),
+                                                rule.perReview().rows(),
+                                                rule.perReview().deletions()))
+                        .inCommit(tx -> {
+                            var _ = requireUntouched(tx, graph, review, rule);
+                            Amount own = Objects.requireNonNull(amount.get());
+                            Amount used =
+                                    ReviewNotes.use(
+                                            tx,
+                                            graph.id(),
+                                            review.into(),
+                                            own,
+                                            core.environment().clock().instant());
+                            requireWithin(
+                                    own.deletions() == 0 ? new Amount(used.rows(), 0) : used,
+                                    rule.perHour(),
+                                    "With it, the merges of the last hour");
+                        });
+        MergeOutcome outcome =
+                merges.checked(
+                        principal,
+                        graph,
+                        request,
+                        new MergeUseCases.Gate(
+                                review,
+                                "",
+                                "",
+                                effect -> {
+                                    amount.set(judged(review, rule, effect));
+                                    rule.labels()
+                                            .ifPresent(allowed ->
+                                                    changes.with(
+                                                            author,
+                                                            graph,
+                                                            plain,
+                                                            Optional.of(effect.into()),
+                                                            opened ->
+                                                                    requireLabels(
+                                                                            opened.index(),
+                                                                            effect,
+                                                                            allowed)));
+                                }),
+                        _ -> {});
+        return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate
+                ? Optional.empty()
+                : Optional.of("It cannot be merged as it is");
+    }
+
+    private static Review requireUntouched(Reader reader, Graph graph, Review review, Rule rule) {
+        require(
+                rule(reader, graph, review.into()).equals(Optional.of(rule)),
+                "The rule has changed meanwhile: open it again");
+        Optional<String> holder = ReviewNotes.holder(reader, graph.id(), review.from());
+        require(
+                holder.isEmpty(),
+                "%s has returned, trimmed or rejected this branch",
+                holder.orElse(""));
+        require(
+                ReviewStore.find(reader, graph.id(), review.id())
+                        .filter(now -> now.state() == ReviewUseCases.State.OPEN)
+                        .isPresent(),
+                "It has ended meanwhile");
+        require(
+                ReviewStore.decisions(reader, graph.id(), review.id()).isEmpty(),
+                "It has decisions about conflicts");
+        return review;
+    }
+
+    private static Amount judged(Review review, Rule rule, MergeUseCases.Effect effect) {
+        Map<String, Counts.OfType> types = effect.counts().byType();
+        require(
+                effect.from().equals(review.commit()),
+                "The branch has got another commit: open it again");
+        require(effect.conflicts() == 0, "It has conflicts");
+        require(effect.violations().isEmpty(), "It breaks a constraint");
+        require(effect.schema().isEmpty(), "It changes the schema");
+        require(
+                types.keySet().stream().noneMatch(Schema::isSystem),
+                "It changes checks or stored queries");
+        require(
+                effect.checksNotRun().isEmpty(),
+                "These checks could not run: %s",
+                String.join(", ", effect.checksNotRun().keySet()));
+        require(
+                effect.failedChecks().isEmpty(),
+                "It fails the checks: %s",
+                String.join(", ", effect.failedChecks()));
+        long rows =
+                GraphViews.counts(effect.counts()).values().stream()
+                        .mapToLong(each -> each.inserted() + each.updated() + each.deleted())
+                        .sum();
+        // a row can retire one id, which is not counted again
+        var amount =
+                new Amount(
+                        Math.max(rows, effect.counts().total() - rows),
+                        types.values().stream().mapToLong(Counts.OfType::deleted).sum());
+        requireWithin(amount, rule.perReview(), "Its commits");
+        return amount;
+    }
+
+    private static void requireWithin(Amount amount, Amount limit, String subject) {
+        require(
+                amount.rows() <= limit.rows(),
+                "%s change %,d rows, and the rule allows %,d",
+                subject,
+                amount.rows(),
+                limit.rows());
+        require(
+                amount.deletions() <= limit.deletions(),
+                "%s delete %,d rows, and the rule allows %,d",
+                subject,
+                amount.deletions(),
+                limit.deletions());
+    }
+
+    private static ReviewIndex requireLabels(
+            ReviewIndex index, MergeUseCases.Effect effect, List<String> allowed) {
+        require(
+                index.rows().isPresent() && index.preview().from().equals(effect.from()),
+                "Its labels could not be read");
+        for (String label : index.labels()) {
+            require(
+                    allowed.contains(label),
+                    "It changes %s, which the rule does not allow",
+                    label.isEmpty() ? "a node without a label" : ValueTexts.escaped(label));
+        }
+        return index;
+    }
+
+    /** The reviews that rules have merged on this node. */
+    public long merged() {
+        return merged.sum();
+    }
+
+    /** Those that they have left to a person. */
+    public long declined() {
+        return declined.sum();
+    }
+}

@@ -1,0 +1,309 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Review.LeaveOut;
+import dev.hedgerow.api.Review.LeftOut;
+import dev.hedgerow.api.Review.Trimmed;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Captions;
+import dev.hedgerow.core.ChangedRow;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.EventType;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergeRequest.RevertTo;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Transaction;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Takes rows out of a review, with a commit on its branch that returns them to the merge base. So
+ * there is no second kind of merge, and the checks run on what is left.
+ */
+final class LeaveOuts {
+    private static final int IDS_MAX = 1_000;
+    private static final int PER_REVIEW_MAX = 200;
+    private static final int LINES_MAX = 100;
+    private static final int LINE_MAX = 400;
+
+    private final Core core;
+    private final Events events;
+    private final ReviewUseCases reviews;
+    private final ReviewChanges changes;
+
+    LeaveOuts(Core core, Events events, ReviewUseCases reviews, ReviewChanges changes) {
+        this.core = core;
+        this.events = events;
+        this.reviews = reviews;
+        this.changes = changes;
+    }
+
+    /** The rows that return to the base, and the first of them as text. */
+    private record Plan(
+            Set<EntityKey> keys,
+            long rows,
+            long dependents,
+            List<String> dependentLines,
+            List<String> lines) {}
+
+    /**
+     * @throws HedgerowException FORBIDDEN; PRECONDITION_FAILED; WRONG_STATE; ROWS_INVALID if an old
+     *     value is taken now
+     */
+    Trimmed leaveOut(Principal principal, String name, String id, LeaveOut request) {
+        Graph graph = core.authorizer().graph(principal, AccessLevel.WRITE, "leave out rows", name);
+        Review review = reviews.find(graph, id);
+        var _ = core.authorizer().branch(principal, "leave out rows", name, review.into());
+        core.authorizer().checkStorage(principal);
+        String reason = request.reason().orElse("").strip();
+        ReviewUseCases.limit("reason", reason, ReviewUseCases.MESSAGE_MAX);
+        if (request.ids().isEmpty() || request.ids().size() > IDS_MAX) {
+            throw Call.invalid("Give 1 to %,d ids of rows or groups".formatted(IDS_MAX));
+        }
+        CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
+        String digest = ChangedRow.id(principal.token() + request);
+        Optional<LeftOut> earlier =
+                core.store().transact(tx -> ReviewNotes.leftOut(tx, graph.id(), id, head, digest));
+        if (earlier.isPresent()) {
+            return new Trimmed(
+                    Optional.of(earlier.get().commit()), earlier.get().rows(), 0, List.of());
+        }
+        var _ = core.store().transact(tx -> requireChangeable(tx, principal, graph, id));
+        ViewAddress base =
+                graph.mergeBase(review.from(), review.into())
+                        .orElseThrow(() ->
+                                wrongState(
+                                        review,
+                                        "has no single merge base: merge %s into it first"
+                                                .formatted(review.into())));
+        Plan plan =
+                changes.with(
+                        principal,
+                        graph,
+                        ReviewUseCases.merge(review, reviews.decisions(graph, review)),
+                        Optional.empty(),
+                        opened -> {
+                            if (!opened.source().commit().equals(head)) {
+                                throw MergeRules.unseenCommits(review, opened.source().commit());
+                            }
+                            return plan(graph, review, base, opened, request.ids());
+                        });
+        if (plan.dependents() > 0 && !request.withDependents().orElse(false)) {
+            return new Trimmed(
+                    Optional.empty(), plan.rows(), plan.dependents(), plan.dependentLines());
+        }
+        var left =
+                new LeftOut(
+                        principal.actor(),
+                        core.environment().clock().instant(),
+                        "",
+                        reason,
+                        plan.rows(),
+                        plan.lines());
+        var part =
+                new RevertTo.Part(
+                        plan.keys(),
+                        tx -> {
+                            var _ = requireChangeable(tx, principal, graph, id);
+                            ReviewNotes.putLeftOut(tx, graph.id(), id, head, left, digest);
+                            ReviewNotes.hold(
+                                    tx, graph.id(), review.from(), Optional.of(principal.actor()));
+                            events.emit(
+                                    tx,
+                                    graph.id(),
+                                    EventType.REVIEW_TRIMMED,
+                                    Map.of(
+                                            "review",
+                                            id,
+                                            "from",
+                                            review.from(),
+                                            "into",
+                                            review.into()));
+                        });
+        // under another name, so that the reviewer is no author and may still merge
+        var revert =
+                new RevertTo(
+                        review.from(),
+                        base,
+                        Optional.of(head),
+                        ("Left out of " + id + "\n\n" + reason).strip(),
+                        principal.actor() + " as reviewer",
+                        Optional.empty(),
+                        Optional.of(part));
+        WriteOutcome outcome =
+                RequestOperation.runIfLarge(
+                        core.operations(),
+                        principal.origin(),
+                        "revert",
+                        graph,
+                        review.from(),
+                        run ->
+                                core.engine()
+                                        .charged(
+                                                principal.account(),
+                                                () -> graph.revertTo(revert, run.and(_ -> {}))));
+        return new Trimmed(
+                Optional.of(outcome.orThrow().commit().toString()),
+                plan.rows(),
+                plan.dependents(),
+                plan.dependentLines());
+    }
+
+    private static Review requireChangeable(
+            Transaction tx, Principal principal, Graph graph, String id) {
+        Review review =
+                ReviewUseCases.requireOpen(ReviewStore.find(tx, graph.id(), id).orElseThrow());
+        Branch source = graph.findBranch(tx, review.from()).orElseThrow();
+        // a review can also bring main to the branch of an agent, or the rebuild of a source to
+        // main
+        boolean isShared =
+                source.name().equals(Branch.MAIN)
+                        || source.name().startsWith(Authorizer.SOURCE_BRANCHES)
+                        || graph.findBranch(tx, review.into())
+                                .flatMap(Branch::parent)
+                                .equals(Optional.of(source.name()));
+        if (source.rules().isProtected() || isShared) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "%s may not leave rows out of %s, which is %s: open the review from a fork of it"
+                            .formatted(
+                                    principal.actor(),
+                                    source.name(),
+                                    isShared ? "shared" : "protected"));
+        }
+        if (ReviewNotes.leftOut(tx, graph.id(), id).size() >= PER_REVIEW_MAX) {
+            throw wrongState(
+                    review,
+                    "was trimmed %d times: return it to its author".formatted(PER_REVIEW_MAX));
+        }
+        return review;
+    }
+
+    private static HedgerowException wrongState(Review review, String problem) {
+        return HedgerowException.of(
+                Failure.WRONG_STATE,
+                "Nothing was left out: the branch %s %s".formatted(review.from(), problem));
+    }
+
+    private Plan plan(
+            Graph graph,
+            Review review,
+            ViewAddress at,
+            ReviewChanges.Opened opened,
+            List<String> ids) {
+        List<Row> rows = opened.index().select(ids);
+        GraphView source = opened.source();
+        try (GraphView base = graph.view(at)) {
+            if (!Stream.concat(
+                            Schemas.compare(base.schema(), source.schema()).stream(),
+                            Schemas.compare(source.schema(), opened.index().preview().schema())
+                                    .stream())
+                    .allMatch(LeaveOuts::keepsRows)) {
+                throw wrongState(
+                        review,
+                        "has other types or properties than the merge base or the result: change it with Cypher");
+            }
+            Set<EntityKey> keys =
+                    rows.stream()
+                            .map(Row::key)
+                            .collect(Collectors.toCollection(LinkedHashSet::new));
+            int selected = keys.size();
+            addDependents(keys, base, source);
+            var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
+            List<ChangedRow> first =
+                    Stream.concat(
+                                    keys.stream().limit(Math.min(selected, LINES_MAX)),
+                                    keys.stream().skip(selected).limit(LINES_MAX))
+                            .flatMap(key -> ReviewIndex.between(key, base, source).stream())
+                            .map(ChangedRow::of)
+                            .toList();
+            first.forEach(captions::add);
+            var _ = captions.complete(List.of(source, base));
+            List<String> lines =
+                    first.stream()
+                            .map(row ->
+                                    ValueTexts.cut(RowViews.change(row, captions).line(), LINE_MAX))
+                            .toList();
+            int count = keys.size();
+            if (source.schema().isOpen()) {
+                // the change of a row's identity has retired its id
+                for (EntityKey key : List.copyOf(keys)) {
+                    List<Object> own =
+                            switch (key) {
+                                case EntityKey.NodeKey node -> node.key();
+                                case EntityKey.EdgeKey edge -> edge.key();
+                            };
+                    if (own.getLast() instanceof UUID id) {
+                        keys.add(EntityKey.NodeKey.of(OpenRow.RETIRED, id));
+                    }
+                }
+            }
+            return new Plan(
+                    keys,
+                    count,
+                    count - selected,
+                    lines.subList(
+                            lines.size() - Math.min(count - selected, LINES_MAX), lines.size()),
+                    lines.stream().limit(LINES_MAX).toList());
+        }
+    }
+
+    private static boolean keepsRows(SchemaStep step) {
+        return step.category() == SchemaStep.Category.ADDITIVE
+                || step.category() == SchemaStep.Category.CHECKED;
+    }
+
+    /**
+     * A node that goes takes its relationships along, and a relationship that returns needs its
+     * ends.
+     */
+    private static void addDependents(Set<EntityKey> keys, GraphView base, GraphView source) {
+        for (EntityKey key : List.copyOf(keys)) {
+            switch (key) {
+                case EntityKey.NodeKey node when RowViews.find(base, node).isEmpty() -> {
+                    for (EdgeType type : source.schema().edges()) {
+                        if (type.from().name().equals(node.type())) {
+                            source.outgoing(node, type).forEach(edge -> keys.add(edge.entity()));
+                        }
+                        if (type.to().name().equals(node.type())) {
+                            source.incoming(node, type).forEach(edge -> keys.add(edge.entity()));
+                        }
+                    }
+                }
+                case EntityKey.EdgeKey edge ->
+                        RowViews.find(base, edge).stream()
+                                .flatMap(old -> Stream.of(old.source(), old.target()))
+                                .filter(end -> RowViews.find(source, end).isEmpty())
+                                .forEach(keys::add);
+                case EntityKey.NodeKey _ -> {}
+            }
+        }
+    }
+}

@@ -1,0 +1,473 @@
+package dev.hedgerow.reviews;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Captions;
+import dev.hedgerow.core.ChangedRow;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphViews;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.core.rest.RowRoutes;
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Commit.Difference;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Key;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pages of what the merge of a review changes. They come from its {@link ReviewIndex}, which is
+ * computed once for its commits and decisions. A review that is too large for one has a group for
+ * each type and kind of change, and each of its pages computes the merge.
+ */
+final class ReviewChanges {
+    private static final long CACHE_BYTES = Runtime.getRuntime().maxMemory() / 12;
+    private static final long PAGE_BYTES = 8 << 20;
+
+    private final Core core;
+    private final ReviewUseCases reviews;
+
+    // maintenance runs on the calling thread, which keeps simulations deterministic
+    private final Cache<Version, ReviewIndex> indexes =
+            Caffeine.newBuilder()
+                    .maximumWeight(CACHE_BYTES >> 10)
+                    .weigher((Version _, ReviewIndex index) -> (int) (index.bytes() >> 10) + 1)
+                    .executor(Runnable::run)
+                    .build();
+    private final Turns<Version> turns = new Turns<>();
+
+    private record Version(
+            GraphId graph,
+            long epoch,
+            CommitTimestamp from,
+            CommitTimestamp into,
+            Map<String, Resolution> decisions,
+            Map<String, String> captions) {}
+
+    /** An index with the views from which its rows are read. */
+    record Opened(ReviewIndex index, GraphView target, GraphView source) {
+        ChangedRow read(Row row) {
+            ResourceAccount.current().reserve(2 * row.bytes());
+            return row.read(target, source);
+        }
+
+        History.Change show(Row row) {
+            return RowViews.change(read(row), index.captions());
+        }
+    }
+
+    ReviewChanges(Core core, ReviewUseCases reviews) {
+        this.core = core;
+        this.reviews = reviews;
+    }
+
+    /** Runs work on the index of a merge, into the head of its target or an earlier commit. */
+    <T> T with(
+            Principal principal,
+            Graph graph,
+            MergeRequest merge,
+            Optional<CommitTimestamp> into,
+            Function<Opened, T> work) {
+        try (GraphView source = graph.view(new ViewAddress.Head(merge.from()));
+                GraphView target =
+                        graph.view(
+                                new ViewAddress.AtTimestamp(
+                                        merge.into(), into.orElse(CommitTimestamp.MAX)))) {
+            Map<String, String> captions = GraphSettings.captions(core.store(), graph.id());
+            var version =
+                    new Version(
+                            graph.id(),
+                            target.lineage().epoch(),
+                            source.commit(),
+                            target.commit(),
+                            merge.resolutions(),
+                            captions);
+            ReviewIndex index =
+                    turns.take(
+                            version,
+                            () ->
+                                    Optional.ofNullable(indexes.getIfPresent(version))
+                                            .orElseGet(() -> {
+                                                ReviewIndex built =
+                                                        core.engine()
+                                                                .charged(
+                                                                        principal.account(),
+                                                                        () ->
+                                                                                ReviewIndex.of(
+                                                                                        graph,
+                                                                                        merge,
+                                                                                        target,
+                                                                                        source,
+                                                                                        new Captions(
+                                                                                                captions),
+                                                                                        CACHE_BYTES));
+                                                // the source can have got a commit meanwhile
+                                                if (built.preview()
+                                                        .from()
+                                                        .equals(source.commit())) {
+                                                    indexes.put(version, built);
+                                                }
+                                                return built;
+                                            }));
+            return core.engine()
+                    .charged(
+                            principal.account(),
+                            () -> work.apply(new Opened(index, target, source)));
+        }
+    }
+
+    private <T> T with(
+            Principal principal,
+            Graph graph,
+            String id,
+            Optional<String> into,
+            BiFunction<Opened, MergeRequest, T> work) {
+        Review review = ReviewUseCases.requireOpen(reviews.find(graph, id));
+        MergeRequest merge = ReviewUseCases.merge(review, reviews.decisions(graph, review));
+        return with(
+                principal,
+                graph,
+                merge,
+                into.map(GraphUseCases::commit),
+                opened -> work.apply(opened, merge));
+    }
+
+    /** Drops the keys and captions of a graph from memory. */
+    void forget(GraphId graph) {
+        indexes.asMap().keySet().removeIf(each -> each.graph().equals(graph));
+    }
+
+    /** The changes as the difference between the target branch and the result of the merge. */
+    History.Diff rows(Principal principal, ListReviewChangesRequest request) {
+        Graph graph =
+                core.authorizer()
+                        .graph(principal, AccessLevel.READ, "read a review", request.graph());
+        Difference.Selection selection = RowRoutes.selection(request.selection());
+        if (request.group().isPresent()
+                && (selection.type().isPresent() || selection.kind().isPresent())) {
+            throw Call.invalid("Give either 'group', or 'type' and 'op'");
+        }
+        return with(
+                principal,
+                graph,
+                request.review(),
+                request.intoCommit(),
+                (opened, merge) -> {
+                    ReviewIndex index = opened.index();
+                    if (index.rows().isEmpty()) {
+                        var page =
+                                new MergePreview.Page(
+                                        request.group()
+                                                .map(id -> ofGroup(index, id, selection))
+                                                .orElse(selection),
+                                        0,
+                                        Optional.empty());
+                        MergePreview preview =
+                                graph.previewMerge(merge, page, opened.target().commit());
+                        return diff(
+                                graph,
+                                preview,
+                                core.rows()
+                                        .captioned(
+                                                principal,
+                                                request.graph(),
+                                                preview.changes(),
+                                                List.of(preview.from(), preview.into())),
+                                preview.next());
+                    }
+                    Iterator<Row> rest =
+                            selected(
+                                    index,
+                                    request.group()
+                                            .map(id -> index.select(List.of(id)))
+                                            .orElse(index.rows().get()),
+                                    selection);
+                    var changes = new ArrayList<History.Change>();
+                    Optional<Key> last = Optional.empty();
+                    for (long bytes = 0;
+                            rest.hasNext()
+                                    && changes.size() < selection.limit()
+                                    && bytes < PAGE_BYTES; ) {
+                        Row row = rest.next();
+                        changes.add(opened.show(row));
+                        bytes += row.bytes();
+                        last = Optional.of(row.position());
+                    }
+                    return diff(
+                            graph,
+                            index.preview(),
+                            changes,
+                            last.filter(_ -> rest.hasNext()).map(Difference.Selection::textOf));
+                });
+    }
+
+    private static Iterator<Row> selected(
+            ReviewIndex index, List<Row> rows, Difference.Selection selection) {
+        int first =
+                selection
+                        .position()
+                        .map(after ->
+                                Math.abs(
+                                        1
+                                                + Collections.binarySearch(
+                                                        new AbstractList<Key>() {
+                                                            @Override
+                                                            public Key get(int place) {
+                                                                return rows.get(place).position();
+                                                            }
+
+                                                            @Override
+                                                            public int size() {
+                                                                return rows.size();
+                                                            }
+                                                        },
+                                                        after)))
+                        .orElse(0);
+        Schema schema = index.preview().schema();
+        Optional<List<String>> types =
+                selection
+                        .type()
+                        .map(name ->
+                                schema.node(name).isPresent()
+                                        ? List.of(name)
+                                        : schema.edges(name).stream().map(EdgeType::name).toList());
+        return rows.subList(first, rows.size()).stream()
+                .filter(row ->
+                        selection.kind().orElse(row.kind()) == row.kind()
+                                && types.filter(names -> !names.contains(row.key().type()))
+                                        .isEmpty())
+                .iterator();
+    }
+
+    private static History.Diff diff(
+            Graph graph,
+            MergePreview preview,
+            List<History.Change> changes,
+            Optional<String> next) {
+        return new History.Diff(
+                graph.entry().name(),
+                preview.into().toString(),
+                preview.from().toString(),
+                GraphViews.counts(preview.counts()),
+                true,
+                changes,
+                next.isPresent(),
+                next);
+    }
+
+    ChangeView.Groups groups(Principal principal, ListReviewGroupsRequest request) {
+        Graph graph =
+                core.authorizer()
+                        .graph(principal, AccessLevel.READ, "read a review", request.graph());
+        return with(
+                principal,
+                graph,
+                request.review(),
+                request.intoCommit(),
+                (opened, _) -> {
+                    ReviewIndex index = opened.index();
+                    List<Listed> all =
+                            index.rows().isEmpty()
+                                    ? ofTypes(index)
+                                    : index.groups().stream()
+                                            .map(group -> listed(opened, group))
+                                            .toList();
+                    int place = request.page().after().map(id -> 1 + place(all, id)).orElse(0);
+                    Iterator<Listed> rest =
+                            all.subList(place, all.size()).stream()
+                                    .filter(each ->
+                                            request.label()
+                                                    .filter(each.hasLabel().negate())
+                                                    .isEmpty())
+                                    .iterator();
+                    var groups = new ArrayList<ChangeView.Group>();
+                    for (long bytes = 0;
+                            rest.hasNext()
+                                    && groups.size() < request.page().limit()
+                                    && bytes < PAGE_BYTES; ) {
+                        Listed next = rest.next();
+                        groups.add(next.view().get());
+                        bytes += next.bytes();
+                    }
+                    return new ChangeView.Groups(
+                            index.preview().from().toString(),
+                            index.preview().into().toString(),
+                            index.summary(),
+                            groups,
+                            rest.hasNext() ? Optional.of(groups.getLast().id()) : Optional.empty());
+                });
+    }
+
+    /** A group whose samples, of so many bytes, are not read yet. */
+    private record Listed(
+            String id, Predicate<String> hasLabel, long bytes, Supplier<ChangeView.Group> view) {}
+
+    private static int place(List<Listed> groups, String id) {
+        return IntStream.range(0, groups.size())
+                .filter(place -> groups.get(place).id().equals(id))
+                .findFirst()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.PRECONDITION_FAILED,
+                                "The review has changed since the page before: read it from the beginning"));
+    }
+
+    private static Listed listed(Opened opened, ChangeGroups.Group group) {
+        List<Row> samples = group.rows().subList(0, group.samples());
+        return new Listed(
+                group.id(),
+                label -> group.rows().stream().anyMatch(row -> row.label().equals(label)),
+                samples.stream().mapToLong(Row::bytes).sum(),
+                () -> {
+                    List<History.Change> shown =
+                            samples.stream()
+                                    .map(opened::show)
+                                    .map(ReviewChanges::withoutVectors)
+                                    .toList();
+                    var lines =
+                            shown.stream()
+                                    .map(History.Change::line)
+                                    .collect(Collectors.toCollection(ArrayList::new));
+                    if (group.isMany()) {
+                        lines.addFirst(
+                                ChangeView.sign(RowViews.op(group.kind()))
+                                        + " "
+                                        + group.title().orElseThrow()
+                                        + ", such as:");
+                    } else if (group.samples() < group.rows().size()) {
+                        lines.set(
+                                0,
+                                "%s (%s)".formatted(lines.getFirst(), group.title().orElseThrow()));
+                    }
+                    return new ChangeView.Group(
+                            group.id(),
+                            RowViews.op(group.kind()),
+                            group.rows().size(),
+                            group.isMany(),
+                            group.title(),
+                            shown,
+                            String.join("\n    ", lines));
+                });
+    }
+
+    private static History.Change withoutVectors(History.Change change) {
+        List<String> vectors =
+                change.view().orElseThrow().fields().stream()
+                        .filter(field -> field.kind().equals("vector"))
+                        .map(ChangeView.Field::name)
+                        .toList();
+        UnaryOperator<Map<String, @Nullable Object>> small =
+                values -> {
+                    var rest = new LinkedHashMap<>(values);
+                    rest.entrySet()
+                            .removeIf(each ->
+                                    vectors.contains(each.getKey())
+                                            || ValueTexts.vector(each.getValue()).isPresent());
+                    return rest;
+                };
+        return new History.Change(
+                change.op(),
+                change.type(),
+                change.edge(),
+                change.key(),
+                change.from(),
+                change.to(),
+                change.before().map(small),
+                change.data().map(small),
+                change.entity(),
+                change.view());
+    }
+
+    private static List<Listed> ofTypes(ReviewIndex index) {
+        var groups = new ArrayList<Listed>();
+        for (Change.Kind kind : ChangeGroups.ORDER) {
+            index.summary()
+                    .forEach((type, counts) -> {
+                        long rows =
+                                switch (kind) {
+                                    case DELETED -> counts.deleted();
+                                    case INSERTED -> counts.inserted();
+                                    case UPDATED -> counts.updated();
+                                };
+                        String id = ChangedRow.id(kind + type);
+                        String title = ChangeGroups.title(kind, rows, type, "changes");
+                        if (rows > 0) {
+                            groups.add(
+                                    new Listed(
+                                            id,
+                                            type::equals,
+                                            0,
+                                            () ->
+                                                    new ChangeView.Group(
+                                                            id,
+                                                            RowViews.op(kind),
+                                                            rows,
+                                                            true,
+                                                            Optional.of(title),
+                                                            List.of(),
+                                                            ChangeView.sign(RowViews.op(kind))
+                                                                    + " "
+                                                                    + title)));
+                        }
+                    });
+        }
+        return groups;
+    }
+
+    private static Difference.Selection ofGroup(
+            ReviewIndex index, String id, Difference.Selection page) {
+        return index.summary().keySet().stream()
+                .flatMap(type ->
+                        ChangeGroups.ORDER.stream()
+                                .filter(kind -> ChangedRow.id(kind + type).equals(id))
+                                .map(kind ->
+                                        new Difference.Selection(
+                                                Optional.of(type),
+                                                Optional.of(kind),
+                                                page.after(),
+                                                page.limit())))
+                .findFirst()
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "The review has no group '%.40s': read it again".formatted(id)));
+    }
+}

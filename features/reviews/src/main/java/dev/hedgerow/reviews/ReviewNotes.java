@@ -1,0 +1,253 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Review.LeftOut;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.database.host.TextEraser;
+import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * The rows of what is left out of reviews, and of automatic merges, in subspace 20:
+ *
+ * <pre>
+ * 'left-out' graph review head  actor, time, reason, rows, lines, digest of the request, commit
+ * 'not-automatic' graph review  why the rule has not merged it
+ * 'held' graph branch           who has returned, trimmed or rejected a review of the branch
+ * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it
+ * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
+ * </pre>
+ */
+final class ReviewNotes {
+    private static final Subspace SERVICE = new Subspace(20, "service");
+    private static final String LEFT_OUT = "left-out";
+    private static final String NOT_AUTOMATIC = "not-automatic";
+    private static final String HELD = "held";
+    private static final String RULE = "merge-rule";
+    private static final String USAGE = "merge-usage";
+    private static final List<String> KINDS = List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE);
+    private static final int REASON = 2;
+    private static final int LINES = 4;
+    private static final String ERASED = "[erased]";
+
+    private ReviewNotes() {}
+
+    private static KeyRange keys(String kind, GraphId graph) {
+        return KeyRange.prefix(SERVICE, Tuple.of(kind, graph.value()));
+    }
+
+    static List<KeyRange> keys(GraphId graph) {
+        return KINDS.stream().map(kind -> keys(kind, graph)).toList();
+    }
+
+    static List<Graphs.Attachment> attachments() {
+        return KINDS.stream()
+                .map(kind ->
+                        new Graphs.Attachment(
+                                kind,
+                                graph -> SERVICE.key(kind, graph.value()),
+                                row -> {
+                                    var _ =
+                                            switch (kind) {
+                                                case LEFT_OUT -> leftOut(row);
+                                                case RULE -> rule(row.tuple());
+                                                case USAGE -> usage(row.tuple());
+                                                default -> row.tuple().string(0);
+                                            };
+                                }))
+                .toList();
+    }
+
+    /** The lines quote parts of values, which no search finds, so all of them go. */
+    static long redact(TextEraser eraser, GraphId graph, Predicate<String> isErased) {
+        return eraser.redact(Map.of(keys(LEFT_OUT, graph), List.of(LINES)), _ -> true)
+                + eraser.redact(
+                        Map.of(
+                                keys(LEFT_OUT, graph),
+                                List.of(REASON),
+                                keys(NOT_AUTOMATIC, graph),
+                                List.of(0)),
+                        isErased);
+    }
+
+    static void branchDeleted(Transaction tx, GraphId graph, String branch) {
+        List.of(HELD, RULE, USAGE)
+                .forEach(kind -> tx.delete(SERVICE.key(kind, graph.value(), branch)));
+    }
+
+    /**
+     * Records rows that this transaction takes out of a branch.
+     *
+     * @param head of the branch before
+     * @param request tells a repeated request from another one
+     */
+    static void putLeftOut(
+            Transaction tx,
+            GraphId graph,
+            String review,
+            CommitTimestamp head,
+            LeftOut left,
+            String request) {
+        tx.putVersionstamped(
+                SERVICE,
+                Tuple.of(LEFT_OUT, graph.value(), review, head),
+                Tuple.of(
+                        left.actor(),
+                        left.at().toEpochMilli(),
+                        left.reason(),
+                        left.rows(),
+                        String.join("\n", left.changes()),
+                        request,
+                        Tuple.COMMIT_STAMP));
+    }
+
+    static Optional<LeftOut> leftOut(
+            Reader reader, GraphId graph, String review, CommitTimestamp head, String request) {
+        return reader.get(SERVICE.key(LEFT_OUT, graph.value(), review, head))
+                .filter(row -> row.tuple().string(5).equals(request))
+                .map(ReviewNotes::leftOut);
+    }
+
+    /** The oldest first. */
+    static List<LeftOut> leftOut(Reader reader, GraphId graph, String review) {
+        var all = new ArrayList<LeftOut>();
+        reader.stream(KeyRange.below(SERVICE, Tuple.of(LEFT_OUT, graph.value(), review)))
+                .forEach(row -> all.add(leftOut(row)));
+        return all;
+    }
+
+    private static LeftOut leftOut(Reader.Entry entry) {
+        Tuple row = entry.tuple();
+        return new LeftOut(
+                row.string(0),
+                Instant.ofEpochMilli(row.number(1)),
+                row.stamp(6).toString(),
+                row.string(REASON),
+                row.number(3),
+                row.string(LINES).equals(ERASED) ? List.of() : row.string(LINES).lines().toList());
+    }
+
+    static Optional<String> notAutomatic(Reader reader, GraphId graph, String review) {
+        return text(reader, NOT_AUTOMATIC, graph, review);
+    }
+
+    static void putNotAutomatic(
+            Transaction tx, GraphId graph, String review, Optional<String> reason) {
+        put(tx, NOT_AUTOMATIC, graph, review, reason.map(Tuple::of));
+    }
+
+    /** Who keeps the reviews of a branch from being merged automatically. */
+    static Optional<String> holder(Reader reader, GraphId graph, String branch) {
+        return text(reader, HELD, graph, branch);
+    }
+
+    static void hold(Transaction tx, GraphId graph, String branch, Optional<String> actor) {
+        put(tx, HELD, graph, branch, actor.map(Tuple::of));
+    }
+
+    private static Optional<String> text(Reader reader, String kind, GraphId graph, String name) {
+        return reader.get(SERVICE.key(kind, graph.value(), name)).map(row -> row.tuple().string(0));
+    }
+
+    private static void put(
+            Transaction tx, String kind, GraphId graph, String name, Optional<Tuple> value) {
+        Key key = SERVICE.key(kind, graph.value(), name);
+        value.ifPresentOrElse(row -> tx.put(key, row), () -> tx.delete(key));
+    }
+
+    /** Numbers of changed rows, and of the deleted ones among them. */
+    record Amount(long rows, long deletions) {}
+
+    /**
+     * A rule for automatic merges.
+     *
+     * @param actor who has set it
+     */
+    record Rule(Amount perReview, Amount perHour, Optional<List<String>> labels, String actor) {}
+
+    static Optional<Rule> rule(Reader reader, GraphId graph, String branch) {
+        return reader.get(SERVICE.key(RULE, graph.value(), branch)).map(row -> rule(row.tuple()));
+    }
+
+    static Map<String, Rule> rules(Reader reader, GraphId graph) {
+        return GraphSettings.all(reader, RULE, graph, ReviewNotes::rule);
+    }
+
+    static void putRule(Transaction tx, GraphId graph, String branch, Optional<Rule> rule) {
+        put(
+                tx,
+                RULE,
+                graph,
+                branch,
+                rule.map(each ->
+                        Tuple.of(
+                                each.perReview().rows(),
+                                each.perReview().deletions(),
+                                each.perHour().rows(),
+                                each.perHour().deletions(),
+                                each.labels().map(Tuple::ofAll).orElse(null),
+                                each.actor())));
+    }
+
+    private static Rule rule(Tuple row) {
+        return new Rule(
+                new Amount(row.number(0), row.number(1)),
+                new Amount(row.number(2), row.number(3)),
+                row.isNull(4)
+                        ? Optional.empty()
+                        : Optional.of(
+                                row.tuple(4).elements().stream().map(String::valueOf).toList()),
+                row.string(5));
+    }
+
+    /**
+     * Adds a merge to those of the last hour, which are counted by the minute. Returns their sum.
+     */
+    static Amount use(Transaction tx, GraphId graph, String branch, Amount merged, Instant now) {
+        Key key = SERVICE.key(USAGE, graph.value(), branch);
+        NavigableMap<Long, Amount> minutes =
+                usage(tx.get(key).map(Reader.Entry::tuple).orElse(Tuple.of()));
+        long minute = now.getEpochSecond() / 60;
+        minutes.headMap(minute - 60).clear();
+        BinaryOperator<Amount> sum =
+                (one, other) ->
+                        new Amount(one.rows() + other.rows(), one.deletions() + other.deletions());
+        minutes.merge(minute, merged, sum);
+        tx.put(
+                key,
+                Tuple.ofAll(
+                        minutes.entrySet().stream()
+                                .map(each ->
+                                        Tuple.of(
+                                                each.getKey(),
+                                                each.getValue().rows(),
+                                                each.getValue().deletions()))
+                                .toList()));
+        return minutes.values().stream().reduce(sum).orElseThrow();
+    }
+
+    private static NavigableMap<Long, Amount> usage(Tuple row) {
+        var minutes = new TreeMap<Long, Amount>();
+        IntStream.range(0, row.size())
+                .mapToObj(row::tuple)
+                .forEach(each ->
+                        minutes.put(each.number(0), new Amount(each.number(1), each.number(2))));
+        return minutes;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.OfGraph;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.ChangeRulesRequest;
+import dev.hedgerow.api.Rules;
+import dev.hedgerow.api.Rules.GraphRules;
+import dev.hedgerow.api.Rules.MergeRule;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphSettings;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewNotes.Amount;
+import dev.hedgerow.reviews.ReviewNotes.Rule;
+import dev.hedgerow.store.Reader;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * REST routes {@code /v1/graphs/{graph}/rules}: automatic merges, lifetimes of branches, and
+ * captions.
+ */
+final class RuleRoutes {
+    private static final int ENTRIES_MAX = 1_000;
+    private static final int NAME_MAX = 256;
+    private static final int ROWS_MAX = 10_000;
+    private static final int LABELS_MAX = 100;
+
+    /** The default for the reviews of an hour. */
+    private static final int PER_HOUR = 100;
+
+    private final Core core;
+
+    RuleRoutes(Core core) {
+        this.core = core;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(ReviewEndpoints.SHOW_RULES, this::show),
+                Route.of(ReviewEndpoints.CHANGE_RULES, this::change)
+                        .needs(AccessLevel.ADMINISTER, "change the rules"));
+    }
+
+    private GraphRules show(Call call, OfGraph request) {
+        Graph graph =
+                core.authorizer()
+                        .graph(
+                                call.principal(),
+                                AccessLevel.READ,
+                                "read the rules",
+                                request.graph());
+        return core.store().transact(tx -> read(tx, graph.id()));
+    }
+
+    private static GraphRules read(Reader reader, GraphId graph) {
+        var merges = new TreeMap<String, MergeRule>();
+        ReviewNotes.rules(reader, graph)
+                .forEach((branch, rule) ->
+                        merges.put(
+                                branch,
+                                new MergeRule(
+                                        (int) rule.perReview().rows(),
+                                        Optional.of((int) rule.perReview().deletions()),
+                                        Optional.of((int) rule.perHour().rows()),
+                                        Optional.of((int) rule.perHour().deletions()),
+                                        rule.labels())));
+        return new GraphRules(
+                merges,
+                GraphSettings.lifetimes(reader, graph),
+                GraphSettings.captions(reader, graph));
+    }
+
+    private GraphRules change(Call call, ChangeRulesRequest request) {
+        Principal principal = call.principal();
+        Graph graph =
+                core.authorizer()
+                        .graph(
+                                principal,
+                                AccessLevel.ADMINISTER,
+                                "change the rules",
+                                request.graph());
+        core.authorizer().checkAllBranches(principal, "change the rules");
+        Rules.ChangeRules body = request.body();
+        var _ =
+                core.once()
+                        .of(graph.id())
+                        .execute(
+                                principal,
+                                call.key(),
+                                "rules %s %s".formatted(graph.id(), body),
+                                tx -> {
+                                    body.merges()
+                                            .orElse(Map.of())
+                                            .forEach((branch, rule) -> {
+                                                if (rule != null
+                                                        && graph.findBranch(tx, name(branch))
+                                                                .filter(each ->
+                                                                        each.rules().isProtected())
+                                                                .isEmpty()) {
+                                                    throw HedgerowException.of(
+                                                            Failure.WRONG_STATE,
+                                                            "Only a protected branch has a rule for merges: protect '%s' first"
+                                                                    .formatted(branch));
+                                                }
+                                                ReviewNotes.putRule(
+                                                        tx,
+                                                        graph.id(),
+                                                        name(branch),
+                                                        Optional.ofNullable(rule)
+                                                                .map(each ->
+                                                                        rule(each, principal)));
+                                            });
+                                    body.lifetimes()
+                                            .orElse(Map.of())
+                                            .forEach((prefix, lifetime) -> {
+                                                GraphSettings.putDefault(
+                                                        tx,
+                                                        graph.id(),
+                                                        name(prefix),
+                                                        Optional.ofNullable(lifetime));
+                                                Optional.ofNullable(lifetime)
+                                                        .ifPresent(each ->
+                                                                core.branches()
+                                                                        .expiry()
+                                                                        .schedule(tx, graph, each));
+                                            });
+                                    body.captions()
+                                            .orElse(Map.of())
+                                            .forEach((label, property) ->
+                                                    GraphSettings.putCaption(
+                                                            tx,
+                                                            graph.id(),
+                                                            name(label),
+                                                            Optional.ofNullable(property)
+                                                                    .map(RuleRoutes::name)));
+                                    GraphRules all = read(tx, graph.id());
+                                    if (all.merges().size()
+                                                    + all.lifetimes().size()
+                                                    + all.captions().size()
+                                            > ENTRIES_MAX) {
+                                        throw HedgerowException.of(
+                                                Failure.LIMIT_EXCEEDED,
+                                                "A graph has at most %,d rules: remove some"
+                                                        .formatted(ENTRIES_MAX));
+                                    }
+                                    return "";
+                                });
+        return show(call, new OfGraph(request.graph()));
+    }
+
+    private static String name(@Nullable String name) {
+        if (name == null || name.isEmpty() || name.length() > NAME_MAX) {
+            throw Call.invalid("A name in a rule has 1 to %d characters".formatted(NAME_MAX));
+        }
+        return name;
+    }
+
+    private static Rule rule(MergeRule given, Principal principal) {
+        int rows = given.rows();
+        int deletions = given.deletions().orElse(0);
+        var perHour =
+                new Amount(
+                        given.rowsPerHour().orElse(PER_HOUR * rows),
+                        given.deletionsPerHour().orElse(PER_HOUR * deletions));
+        if (rows < 1
+                || rows > ROWS_MAX
+                || deletions < 0
+                || deletions > rows
+                || perHour.rows() < rows
+                || perHour.deletions() < deletions) {
+            throw Call.invalid(
+                    "A rule allows 1 to %,d rows, up to as many deletions, and no fewer of both in an hour"
+                            .formatted(ROWS_MAX));
+        }
+        if (given.labels()
+                .filter(labels -> labels.isEmpty() || labels.size() > LABELS_MAX)
+                .isPresent()) {
+            throw Call.invalid("A rule has 1 to %d labels, or none for all".formatted(LABELS_MAX));
+        }
+        return new Rule(
+                new Amount(rows, deletions),
+                perHour,
+                given.labels().map(labels -> labels.stream().map(RuleRoutes::name).toList()),
+                principal.actor());
+    }
+}

@@ -1,0 +1,43 @@
+package dev.hedgerow.reviews;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/** Lets one caller at a time work on a key, in the order of their arrival. */
+final class Turns<K> {
+    private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+
+    private final LoadingCache<K, ReentrantLock> locks =
+            Caffeine.newBuilder()
+                    .weakValues()
+                    .executor(Runnable::run)
+                    .build(_ -> new ReentrantLock(true));
+
+    /**
+     * @throws HedgerowException OVERLOADED after a long wait
+     */
+    <T> T take(K key, Supplier<T> work) {
+        ReentrantLock lock = locks.get(key);
+        try {
+            if (!lock.tryLock(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "Others have worked on the same merge for a minute: try again");
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw HedgerowException.of(Failure.CANCELLED);
+        }
+        try {
+            return work.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
