@@ -230,6 +230,14 @@ def test_result_shows_a_table(shop: Graph) -> None:
     assert "&lt;b&gt;" in html
 
 
+def test_result_shows_the_dimensions_of_a_vector(shop: Graph) -> None:
+    result = shop.query("WITH [i IN range(1, 384) | i / 7.0] AS v RETURN v, {e: v} AS m")
+
+    assert repr(result).splitlines()[1] == "vector(384)  {'e': vector(384)}"
+    assert ">vector(384)<" in result._repr_html_()
+    assert len(result.rows[0][0]) == 384
+
+
 def test_queries_share_a_connection(shop: hedgerow.Graph, monkeypatch: pytest.MonkeyPatch) -> None:
     shop.query("RETURN 1")
     monkeypatch.delattr("socket.create_connection")

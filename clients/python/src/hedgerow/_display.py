@@ -7,12 +7,35 @@ from html import escape
 from typing import Any
 
 _CELL_MAX = 60
+_NUMBERS_MAX = 32  # a longer list of numbers counts as a vector
 _STYLE = "text-align: left; white-space: nowrap"
+
+
+class _Verbatim(str):
+    """A text that has no quotes inside a list or dict."""
+
+    __slots__ = ()
+
+    def __repr__(self) -> str:
+        return str(self)
+
+
+def _abridged(value: Any) -> Any:
+    """The value with ``vector(384)`` in place of each vector."""
+    if isinstance(value, dict):
+        if len(value) == 1 and isinstance(value.get("$vector"), list):
+            return _Verbatim(f"vector({len(value['$vector'])})")
+        return {name: _abridged(each) for name, each in value.items()}
+    if not isinstance(value, list):
+        return value
+    if len(value) > _NUMBERS_MAX and all(type(each) in (int, float) for each in value):
+        return _Verbatim(f"vector({len(value)})")
+    return [_abridged(each) for each in value[:_CELL_MAX]]
 
 
 def value_text(value: Any) -> str:
     """A value in a table, at most 60 characters long."""
-    text = "" if value is None else str(value)
+    text = "" if value is None else str(_abridged(value))
     text = text.replace("\n", "⏎")
     return text if len(text) <= _CELL_MAX else text[: _CELL_MAX - 1] + "…"
 

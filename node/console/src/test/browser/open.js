@@ -1,6 +1,6 @@
-/** The review of an open graph: a duplicate is unified, and typed values keep their types. */
+/** The review, data and schema of an open graph: a duplicate is unified, and typed values keep their types. */
 import assert from "node:assert/strict";
-import { NODE_LINK, api, end, link, page, step } from "./browser.js";
+import { NODE_LINK, api, checkAccessibility, end, link, page, step } from "./browser.js";
 
 const GRAPH = "/v1/graphs/notes";
 const rows = async (at, cypher) => (await api("POST", `${GRAPH}/query`, { at, cypher })).rows;
@@ -54,6 +54,82 @@ await step("an edited float and a decided date keep their types", async () => {
         ),
         [[1, 2023, 98, true]],
     );
+});
+
+await api("POST", "/v1/graphs", { name: "memory" });
+const memory = async (cypher, at) => (await api("POST", "/v1/graphs/memory/query", { cypher, at })).rows;
+await memory("CREATE CONSTRAINT entity_uuid FOR (e:Entity) REQUIRE e.uuid IS UNIQUE");
+await memory("CREATE INDEX fact FOR ()-[r:RELATES_TO]-() ON (r.fact)");
+await memory(`
+    UNWIND ['Abilene', 'Atlanta', 'Waco'] AS name
+    CREATE (n:Entity:Airport {name: name, uuid: randomUUID(), created_at: datetime(), summary: 'An airport.\\nIn the US.',
+        area: 1.0, embedding: [i IN range(1, 384) | i / 7.0], small: vector([1, 2], 2, FLOAT32)})
+    WITH collect(n) AS made WITH made[0] AS a, made[1] AS b CREATE (a)-[:RELATES_TO {fact: 'flies to'}]->(b)`);
+const row = (text) => page.locator("tbody tr", { hasText: text });
+async function type(cells, column, text) {
+    await cells.locator(`[data-cell$=" ${column}"]`).dblclick();
+    await page.locator("td.editing > *").fill(text);
+    await page.keyboard.press("Enter");
+}
+
+await step("the data view begins with the caption, and a vector opens", async () => {
+    await page.goto(link("/g/memory/data/Airport"));
+    await row("Waco").getByRole("button", { name: "vector(384)" }).click();
+    assert.equal((await page.getByRole("region", { name: "Values" }).innerText()).split("\n").length, 384);
+    await page.keyboard.press("Escape");
+    const columns = await page.locator("th > button").allInnerTexts();
+    assert.deepEqual(columns, ["name", "summary", "area", "embedding", "small", "uuid", "created_at"]);
+});
+
+await step("edits keep their types, and do not overwrite a commit that races with them", async () => {
+    await type(row("Abilene").first(), 2, "2");
+    await row("Waco")
+        .getByRole("button", { name: /^Delete/ })
+        .click();
+    await page.getByRole("button", { name: "Add a row" }).click();
+    await type(page.locator("tr.added"), 0, "Adak");
+    await type(page.locator("tr.added"), 6, "2026-01-31T12:00:00Z");
+    const race = (route) => memory("MATCH (n {name: 'Abilene'}) SET n.area = 3.0").then(() => route.continue());
+    await page.route(/query\?values=typed$/, race, { times: 1 });
+    await page.getByRole("button", { name: "Commit to main" }).click();
+    await page.getByRole("button", { name: "yours 2" }).click();
+    await page.getByRole("button", { name: "Commit to main" }).click();
+    await page.getByRole("form", { name: "Changes" }).waitFor({ state: "detached" });
+    assert.deepEqual(
+        await memory("MATCH (n:Entity) RETURN n.name, toString(n.area), n.created_at.year > 2000 ORDER BY n.name"),
+        [
+            ["Abilene", "2.0", true],
+            ["Adak", null, true],
+            ["Atlanta", "1.0", true],
+        ],
+    );
+    await checkAccessibility("open-data");
+});
+
+await step("relationships are shown and added by the captions of their ends", async () => {
+    await page.goto(link("/g/memory/data/RELATES_TO"));
+    await type(row(/Abilene.*Atlanta/), 2, "flew to");
+    await page.getByRole("button", { name: "Add a row" }).click();
+    await type(page.locator("tr.added"), 0, "Adak");
+    await type(page.locator("tr.added"), 1, "Waco");
+    await page.getByRole("button", { name: "Commit to main" }).click();
+    await page.getByText('"Waco", found 0').waitFor();
+    await type(page.locator("tr.added"), 1, "Atlanta");
+    await page.getByRole("button", { name: "Commit to main" }).click();
+    await page.getByRole("form", { name: "Changes" }).waitFor({ state: "detached" });
+    assert.deepEqual(await memory("MATCH (a)-[r]->({name: 'Atlanta'}) RETURN a.name, r.fact ORDER BY a.name"), [
+        ["Abilene", "flew to"],
+        ["Adak", null],
+    ]);
+});
+
+await step("the schema view has the rules, and one box for nodes with two labels", async () => {
+    await page.goto(link("/g/memory/schema"));
+    await page.getByRole("region", { name: "Constraints" }).getByText("Entity (uuid)").waitFor();
+    await page.getByRole("region", { name: "Indexes" }).getByText("RELATES_TO (fact)").waitFor();
+    await page.getByText("all also Entity").waitFor();
+    assert.equal(await page.locator(".schema-picture .box").count(), 1);
+    await checkAccessibility("open-schema");
 });
 
 await end();

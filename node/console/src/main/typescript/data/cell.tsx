@@ -1,7 +1,7 @@
 /** One value of the grid: how it is shown, typed, and settled if others have changed it. */
 import { type KeyboardEvent, useRef, useState } from "react";
 import type { Json, Property } from "../base/api";
-import { text } from "../base/values";
+import { Brief } from "../query/vector";
 import { choices, editable, isNumber, problem } from "./values";
 
 /** Where the focus goes after the user has typed a value. */
@@ -21,6 +21,9 @@ export function Editor({
     onDone: (typed: string | null, step: Step) => void;
 }) {
     const [typed, setTyped] = useState(first ?? value);
+    // an input would drop the line breaks
+    const isMultiline = /[\r\n]/.test(value);
+    const Field = isMultiline ? "textarea" : "input";
     const isDone = useRef(false);
     const wrong = problem(property, typed);
     const done = (result: string | null, step: Step) => {
@@ -33,7 +36,7 @@ export function Editor({
         event.stopPropagation();
         if (event.key === "Escape") {
             done(null, "stay");
-        } else if (event.key === "Enter" || event.key === "Tab") {
+        } else if ((event.key === "Enter" && !(isMultiline && event.shiftKey)) || event.key === "Tab") {
             event.preventDefault();
             done(typed, event.key === "Enter" ? "down" : event.shiftKey ? "left" : "right");
         }
@@ -56,7 +59,7 @@ export function Editor({
             ))}
         </select>
     ) : (
-        <input
+        <Field
             value={typed}
             spellCheck={false}
             autoComplete="off"
@@ -82,6 +85,6 @@ export function Choice({ mine, theirs, choose }: { mine: string; theirs: Json; c
 }
 
 export const Shown = ({ value, typed }: { value: Json | undefined; typed: string | undefined }) => {
-    const shown = typed ?? (value === undefined || value === null ? "" : text(value));
-    return shown === "" ? <span className="null">–</span> : shown;
+    const shown = typed ?? value ?? "";
+    return shown === "" ? <span className="null">–</span> : <Brief value={shown} />;
 };

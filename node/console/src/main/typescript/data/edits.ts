@@ -3,10 +3,11 @@
  * restart of the node nor the end of a session loses what was typed.
  */
 import { useSyncExternalStore } from "react";
-import type { Branch, Json, Schema } from "../base/api";
+import type { Branch, Json, Property, Schema } from "../base/api";
 import { get, graphPath } from "../base/data";
 import { NoAnswer, Problem, newKey, request } from "../base/request";
 import { type Row, type RowType, columns, idOf, isEdge, propertiesOf, keyColumns, present } from "./rows";
+import { STALE, statement } from "./statement";
 import { written } from "./values";
 
 export interface Edit {
@@ -21,6 +22,10 @@ export interface Edit {
     before: Record<string, Json>;
     /** The text that the user typed, by property. */
     typed: Record<string, string>;
+    /** In an open graph, the types that the typed values keep or get. */
+    types?: Record<string, string> | undefined;
+    /** The labels of a new node of an open graph. */
+    labels?: string[];
     /** Values that others have written meanwhile. */
     theirs?: Record<string, Json>;
     /** Whether others have deleted the row meanwhile. */
@@ -129,6 +134,13 @@ export const editOf = (type: string, row: Row, op: "update" | "delete"): Edit =>
     seen: row.values,
     before: op === "delete" ? row.values : {},
     typed: {},
+    types: row.types,
+});
+
+/** The property as one row has it. */
+export const propertyIn = (row: Pick<Row, "types">, property: Property): Property => ({
+    ...property,
+    type: row.types?.[property.name] ?? property.type,
 });
 
 const typeOf = (schema: Schema, name: string): RowType | undefined =>
@@ -205,6 +217,27 @@ function marked(schema: Schema, edits: Edit[], refused: Problem): Edit[] {
     });
 }
 
+/** The request that commits the edits, unless their rows change after `head`. */
+async function commitBody(graph: string, on: string, head: string, schema: Schema, edits: Edit[]) {
+    if (!schema.open) {
+        return { on, ops: edits.map((edit) => operation(schema, edit)), ifHead: head };
+    }
+    const typed = edits.map((edit): [RowType, Edit] => {
+        const type = typeOf(schema, edit.type);
+        if (!type) {
+            throw new Error(`The graph has no ${edit.type} any more. Discard the changes.`);
+        }
+        return [type, edit];
+    });
+    return { at: on, ...(await statement(graph, head, schema, typed)) };
+}
+
+const send = (graph: string, key: string, body: Json) =>
+    request("POST", `${graphPath(graph)}/${"cypher" in (body as object) ? "query?values=typed" : "mutate"}`, {
+        key,
+        body,
+    });
+
 export class Unsettled extends Error {}
 
 /**
@@ -242,12 +275,11 @@ export async function commit(
             write(graph, branch, { edits });
             throw new Unsettled("Others have changed the same rows. Choose a value at each marked cell.");
         }
-        const ops = edits.map((edit) => operation(schema, edit)) as Json;
-        const body: Json = { on: target, ops, ifHead: head, message };
+        const body = { ...(await commitBody(graph, target, head, schema, edits)), message } as Json;
         const key = newKey();
         write(graph, branch, { edits, sent: { key, body, edits } });
         try {
-            await request("POST", `${graphPath(graph)}/mutate`, { body, key });
+            await send(graph, key, body);
             discard(graph, branch);
             return;
         } catch (error) {
@@ -255,7 +287,10 @@ export async function commit(
                 throw error;
             }
             write(graph, branch, { edits: error instanceof Problem ? marked(schema, edits, error) : edits });
-            if (!(error instanceof Problem && error.code === "precondition_failed")) {
+            if (!(
+                error instanceof Problem &&
+                (error.code === "precondition_failed" || error.message.includes(STALE))
+            )) {
                 throw error;
             }
         }
@@ -266,7 +301,7 @@ export async function commit(
 /** Whether a commit without an answer is complete now. The node writes it once. */
 async function repeated(graph: string, { key, body }: { key: string; body: Json }): Promise<boolean> {
     try {
-        await request("POST", `${graphPath(graph)}/mutate`, { key, body });
+        await send(graph, key, body);
         return true;
     } catch (error) {
         if (error instanceof Problem && error.status < 500 && error.status !== 401) {

@@ -5,20 +5,21 @@ import type { EdgeType, Json, Property, Schema } from "../base/api";
 import { Link } from "../base/parts";
 import { type NodeCell, caption, keyText } from "../base/values";
 import { Choice, Editor, Shown, type Step } from "./cell";
-import type { Edit } from "./edits";
+import { type Edit, propertyIn } from "./edits";
 import { RELATED, type Selection } from "./rows";
-import { editable, isNumber, problem } from "./values";
+import { editable, isNumber, isTypable, problem } from "./values";
 
 /** A row of the node, a new one, or a changed one of another page. */
 export interface ShownRow {
     id: string;
     values: Record<string, Json>;
     related?: NodeCell[][] | undefined;
+    types?: Record<string, string> | undefined;
     edit: Edit | undefined;
 }
 
 export interface GridActions {
-    change: (row: ShownRow, property: string, typed: string | null) => void;
+    change: (row: ShownRow, property: Property, typed: string | null) => void;
     remove: (row: ShownRow) => void;
     undo: (row: ShownRow) => void;
     settle: (row: ShownRow, property: string, isMine: boolean) => void;
@@ -82,6 +83,12 @@ function Head({
 const rowProblem = (edit: Edit | undefined): string | undefined =>
     edit?.isGone ? "Others have deleted this row. Undo your change." : edit?.problems?.[""];
 
+/** About so many characters fit into a cell. */
+const VISIBLE = 40;
+
+const longText = (value: Json | undefined): string | undefined =>
+    typeof value === "string" && value.length > VISIBLE ? value : undefined;
+
 const stateOf = (edit: Edit | undefined): string =>
     edit ? { insert: "added", update: "", delete: "removed" }[edit.op] : "";
 
@@ -127,11 +134,13 @@ export function Grid({
         // after the cell is no editor any more
         setTimeout(() => body.current?.querySelector<HTMLElement>(`[data-cell="${row} ${column}"]`)?.focus());
     };
+    const isEnd = ({ name }: Property) => !isNode && (name === "from" || name === "to");
     const mayEdit = (row: ShownRow, property: Property) =>
         !readOnly &&
         row.edit?.op !== "delete" &&
         row.edit?.theirs?.[property.name] === undefined &&
-        (row.edit?.op === "insert" || !keys.includes(property.name));
+        (!schema.open || isTypable(propertyIn(row, property).type)) &&
+        (row.edit?.op === "insert" || !(keys.includes(property.name) || isEnd(property)));
     const press = (event: KeyboardEvent, place: Place) => {
         const step = STEPS[event.key];
         const row = rows[place.row]!;
@@ -173,7 +182,7 @@ export function Grid({
                 tabIndex={focus.row === place.row && focus.column === place.column ? 0 : -1}
                 aria-readonly={!mayEdit(row, property)}
                 aria-invalid={wrong !== undefined}
-                title={wrong}
+                title={wrong ?? longText(typed ?? row.values[name])}
                 className={states.filter(Boolean).join(" ")}
                 onFocus={() => setFocus(place)}
                 onKeyDown={(event) => event.target === event.currentTarget && press(event, place)}
@@ -188,7 +197,7 @@ export function Grid({
                             setEditing(null);
                             if (result !== null) {
                                 const isOld = edit?.op !== "insert" && result === editable(row.values[name]);
-                                actions.change(row, name, isOld ? null : result);
+                                actions.change(row, property, isOld ? null : result);
                             }
                             if (step !== "stay" || result === null) {
                                 move(place, AFTER[step]);
@@ -257,7 +266,9 @@ export function Grid({
                                     </Link>
                                 )}
                             </td>
-                            {properties.map((property, column) => cell(row, property, { row: index, column }))}
+                            {properties.map((property, column) =>
+                                cell(row, propertyIn(row, property), { row: index, column }),
+                            )}
                             {relationships.map((each, column) => (
                                 <td key={each.name} className="related">
                                     {row.related?.[column]?.slice(0, RELATED).map((node, place) => (

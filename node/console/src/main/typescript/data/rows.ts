@@ -1,10 +1,10 @@
 /** The rows of a type. The node filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
-import { type EdgeCell, type NodeCell, cell } from "../base/values";
+import { type EdgeCell, type NodeCell, caption, captionProperty, cell } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
-import { type Condition, condition, isNumber, numeric } from "./values";
+import { type Condition, condition, isNumber, numeric, openType } from "./values";
 
 export const PAGE = 100;
 
@@ -19,11 +19,18 @@ export interface Row {
     values: Record<string, Json>;
     /** The first nodes that each of {@link outgoing} leads to. */
     related?: NodeCell[][];
+    /** In an open graph, the type of each value, which can differ from that of its column. */
+    types?: Record<string, string> | undefined;
 }
+
+/** Where the values of a row of an open graph have its element id. It has no column. */
+export const ID = ":id";
 
 /** A cell lists so many related nodes. */
 export const RELATED = 3;
 const RELATIONSHIPS_MAX = 8;
+const IDENTIFIER = /(^|_)(uu|gu)?ids?$|[a-z]I[dD]s?$/;
+const TIMESTAMP = /_at$|[a-z]At$/;
 
 /** The relationship types that get a column. */
 export const outgoing = (schema: Schema, type: RowType): EdgeType[] =>
@@ -54,18 +61,35 @@ const endProperty = (schema: Schema, end: "from" | "to", type: string): Property
     return { name: end, type: key?.type ?? "String", nullable: false, description: `The key of a ${type}` };
 };
 
+/** Observed properties have no order. People read the caption and the texts first, identifiers and timestamps last. */
+function ordered(schema: Schema, type: RowType): Property[] {
+    const first = captionProperty(type);
+    const rank = ({ name, type }: Property): number =>
+        [
+            name === first,
+            type === "String" && !IDENTIFIER.test(name) && !TIMESTAMP.test(name),
+            !IDENTIFIER.test(name) && !TIMESTAMP.test(name) && !type.endsWith("DateTime"),
+            IDENTIFIER.test(name),
+            true,
+        ].indexOf(true);
+    return schema.open ? type.properties.toSorted((one, other) => rank(one) - rank(other)) : type.properties;
+}
+
 export const columns = (schema: Schema, type: RowType): Property[] =>
     isEdge(type)
         ? [
               endProperty(schema, "from", type.from),
               endProperty(schema, "to", type.to),
-              ...type.properties.map((each) => ({ ...each, name: columnOf(each.name) })),
+              ...ordered(schema, type).map((each) => ({ ...each, name: columnOf(each.name) })),
           ]
-        : type.properties;
+        : ordered(schema, type);
 
 /** The columns that identify a row; empty if the type has only generated ids. */
 export function keyColumns(schema: Schema, type: RowType): string[] {
     const isSimple = (node: string) => schema.nodes.find((each) => each.name === node)?.key.length === 1;
+    if (schema.open) {
+        return [ID];
+    }
     if (!isEdge(type)) {
         return type.key;
     }
@@ -75,12 +99,37 @@ export function keyColumns(schema: Schema, type: RowType): string[] {
 /** The identity as a text, for maps. */
 export const idOf = (type: string, key: Record<string, Json>): string => JSON.stringify([type, key]);
 
-export function rowOf(schema: Schema, type: RowType, value: Json): Row {
+/** The column of a query that {@link rowOf} takes, for the entity `n`. */
+const returned = (schema: Schema, type: RowType): string =>
+    schema.open
+        ? `[n, [k IN keys(n) | [k, valueType(n[k])]]${isEdge(type) ? ", startNode(n), endNode(n)" : ""}]`
+        : "[n]";
+
+const nodeOf = (value: Json): NodeCell => (cell(value) as { node: NodeCell }).node;
+
+function rowOf(schema: Schema, type: RowType, returned: Json): Row {
+    const [value, types, ...ends] = returned as [Json, [string, string][]?, ...Json[]];
     const found = cell(value);
     const content = found.kind === "edge" ? found.edge : (found as { node: NodeCell }).node;
-    const { from = null, to = null } = content as EdgeCell;
-    const values = isEdge(type) ? { from, to, ...renamed(content.properties, columnOf) } : content.properties;
-    return { key: Object.fromEntries(keyColumns(schema, type).map((each) => [each, values[each] ?? null])), values };
+    const edge = content as EdgeCell;
+    const [from = edge.from ?? null, to = edge.to ?? null] = ends
+        .map(nodeOf)
+        .map((node) => caption(schema, node.type, node.key, node.properties, node.caption));
+    const values: Record<string, Json> = {
+        ...(isEdge(type) ? { from, to, ...renamed(content.properties, columnOf) } : content.properties),
+        ...(schema.open ? { [ID]: content.id! } : {}),
+    };
+    return {
+        key: Object.fromEntries(keyColumns(schema, type).map((each) => [each, values[each] ?? null])),
+        values,
+        types: types && Object.fromEntries(types.map(([k, of]) => [isEdge(type) ? columnOf(k) : k, openType(of)])),
+    };
+}
+
+/** The expression that filters, sorts and finds the ends of an open graph's relationships. */
+export function endCaption(schema: Schema, label: string, variable: string): string {
+    const property = captionProperty(schema.nodes.find((each) => each.name === label));
+    return property ? `${variable}.${name(property)}` : `elementId(${variable})`;
 }
 
 const endKey = (schema: Schema, type: string): string =>
@@ -88,9 +137,12 @@ const endKey = (schema: Schema, type: string): string =>
 
 /** Where a column is in the query. */
 function place(schema: Schema, type: RowType, column: string): string {
+    if (schema.open && column === ID) {
+        return "elementId(n)";
+    }
     if (isEdge(type) && (column === "from" || column === "to")) {
         if (schema.open) {
-            return `elementId(${column === "from" ? "a" : "b"})`;
+            return endCaption(schema, type[column], column === "from" ? "a" : "b");
         }
         return column === "from" ? `a.${endKey(schema, type.from)}` : `b.${endKey(schema, type.to)}`;
     }
@@ -141,7 +193,8 @@ export function useRows(
     const sorted = [
         ...(order ? [`${place(schema, type, order)}${selection.sort!.startsWith("-") ? " DESC" : ""}`] : []),
         ...keyColumns(schema, type)
-            .filter((each) => each !== order)
+            // sorting all rows by random ids would cost a scan, and order nothing for a reader
+            .filter((each) => each !== order && (order || !schema.open))
             .map((each) => place(schema, type, each)),
     ];
     const match = `MATCH ${pattern(type)}${cypher}`;
@@ -158,16 +211,18 @@ export function useRows(
         queryFn: async ({ signal }) => {
             const options = { at: commit, parameters, signal };
             const [rows, total] = await Promise.all([
-                ask(graph, `${match} WITH n${by} SKIP ${page * PAGE} LIMIT ${PAGE} RETURN n${related}`, options),
+                ask(
+                    graph,
+                    `${match} WITH n${by} SKIP ${page * PAGE} LIMIT ${PAGE} RETURN ${returned(schema, type)}${related}`,
+                    options,
+                ),
                 ask(graph, `${match} RETURN count(*)`, options),
             ]);
             return {
                 type: type.name,
                 rows: rows.map(([row, ...lists]): Row => ({
                     ...rowOf(schema, type, row!),
-                    related: lists.map((list) =>
-                        (list as Json[]).map((each) => (cell(each) as { node: NodeCell }).node),
-                    ),
+                    related: lists.map((list) => (list as Json[]).map(nodeOf)),
                 })),
                 total: Number(total[0]![0]),
             };
@@ -189,13 +244,13 @@ export async function present(
     // a large integer arrives as a text
     const asParameter = (key: Record<string, Json>): Json =>
         Object.entries(key).map(([column, value]) =>
-            typeof value === "string" && isNumber(types.find((each) => each.name === column)!.type)
+            typeof value === "string" && isNumber(types.find((each) => each.name === column)?.type ?? "")
                 ? numeric(value)
                 : value,
         );
     const rows = await ask(
         graph,
-        `UNWIND $keys AS k MATCH ${pattern(type)} WHERE ${conditions.join(" AND ")} RETURN n`,
+        `UNWIND $keys AS k MATCH ${pattern(type)} WHERE ${conditions.join(" AND ")} RETURN ${returned(schema, type)}`,
         { at: commit, parameters: { keys: keys.map(asParameter) }, maxRows: keys.length + 1 },
     );
     return new Map(

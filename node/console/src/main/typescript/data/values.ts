@@ -8,10 +8,11 @@ const FORMATS: [RegExp, RegExp, string][] = [
     [/^(F32|F64|Decimal)/, /^-?\d*\.?\d+(e[+-]?\d+)?$/i, "a number"],
     [
         /^DateTime/,
-        /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/,
+        /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)(\[.+\])?$/,
         "a time such as 2026-01-31T12:00:00Z",
     ],
     [/^Date/, /^\d{4}-\d\d-\d\d$/, "a day such as 2026-01-31"],
+    [/^LocalDateTime/, /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?$/, "a time such as 2026-01-31T12:00:00"],
     [/^Uuid/, /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, "a UUID"],
 ];
 
@@ -50,6 +51,63 @@ export function written(property: Property, typed: string): Json {
         return property.nullable ? null : "";
     }
     return isStructure(property.type) ? (JSON.parse(typed) as Json) : typed;
+}
+
+/** The types of Cypher that can be typed, with their names in the schema language. */
+const OPEN_TYPES: Record<string, string> = {
+    STRING: "String",
+    BOOLEAN: "Bool",
+    INTEGER: "I64",
+    FLOAT: "F64",
+    DATE: "Date",
+    "LOCAL TIME": "LocalTime",
+    "ZONED TIME": "Time",
+    "LOCAL DATETIME": "LocalDateTime",
+    "ZONED DATETIME": "DateTime",
+    DURATION: "Duration",
+};
+
+const elementType = (type: string): string | undefined => /^\[(.*)\]$/.exec(type)?.[1];
+
+/** A result of `valueType()` in the schema language. An empty list takes strings. */
+export function openType(valueType: string): string {
+    const type = valueType.replaceAll(" NOT NULL", "").replace("NOTHING", "STRING");
+    const element = /^LIST<(.*)>$/.exec(type)?.[1];
+    return element ? `[${openType(element)}]` : (OPEN_TYPES[type] ?? type);
+}
+
+/** Whether text can give an open graph's value of this type. Where the types of a column differ, it gives a string. */
+export const isTypable = (type: string): boolean =>
+    type === "Any" || Object.values(OPEN_TYPES).includes(elementType(type) ?? type);
+
+/**
+ * The parameter for a value of an open graph. An empty text removes the property.
+ *
+ * @throws Error if the text is no value of the type
+ */
+export function openValue(type: string, typed: string): Json {
+    const element = elementType(type);
+    if (typed === "") {
+        return null;
+    }
+    if (element) {
+        const items = JSON.parse(typed) as Json;
+        if (!Array.isArray(items)) {
+            throw new Error(`Expected a JSON list, got ${typed}`);
+        }
+        return items.map((each) => openValue(element, text(each)) ?? "");
+    }
+    if (type === "I64" && !Number.isSafeInteger(Number(typed))) {
+        throw new Error(`Expected an integer below 2^53, got ${typed}. A query can set larger ones.`);
+    }
+    if (type === "Bool" && !choices(type)!.includes(typed)) {
+        throw new Error(`Expected true or false, got ${typed}`);
+    }
+    if (type === "String" || type === "Any") {
+        return typed;
+    }
+    const tag = type === "F64" ? "$float" : `$${type.toLowerCase()}`;
+    return type === "I64" ? Number(typed) : type === "Bool" ? typed === "true" : { [tag]: typed };
 }
 
 /** The text to edit. */

@@ -12,7 +12,19 @@ import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
 import { Timeline } from "../query/timeline";
 import { isReviewed, propose } from "../reviews/propose";
-import { type Edit, commit, discard, editOf, isEditable, newRow, setEdit, useEdits, withValue } from "./edits";
+import { impliedLabels, useLabelSets } from "../views/observed";
+import {
+    type Edit,
+    commit,
+    discard,
+    editOf,
+    isEditable,
+    newRow,
+    propertyIn,
+    setEdit,
+    useEdits,
+    withValue,
+} from "./edits";
 import { Grid, type GridActions, type ShownRow } from "./grid";
 import {
     PAGE,
@@ -39,7 +51,9 @@ const openEdits = (schema: Schema, edits: Edit[]): number =>
         const type = [...schema.nodes, ...schema.edges].find((each) => each.name === edit.type);
         const properties = type ? columns(schema, type) : [];
         const isWrong = properties.some(
-            (each) => edit.typed[each.name] !== undefined && problem(each, edit.typed[each.name]!) !== undefined,
+            (each) =>
+                edit.typed[each.name] !== undefined &&
+                problem(propertyIn(edit, each), edit.typed[each.name]!) !== undefined,
         );
         return isWrong || edit.isGone || Object.keys(edit.theirs ?? {}).length > 0;
     }).length;
@@ -127,9 +141,10 @@ function actionsFor(
     keys: string[],
     onError: (error: Error | null) => void,
 ): GridActions {
-    const asRow = ({ values }: ShownRow): Row => ({
+    const asRow = ({ values, types }: ShownRow): Row => ({
         key: Object.fromEntries(keys.map((each) => [each, values[each] ?? null])),
         values,
+        types,
     });
     const set = (row: ShownRow, edit: Edit | null) => {
         try {
@@ -141,8 +156,11 @@ function actionsFor(
         }
     };
     return {
-        change: (row, property, typed) =>
-            set(row, withValue(row.edit ?? editOf(type, asRow(row), "update"), property, typed, row.values[property])),
+        change: (row, property, typed) => {
+            const edit = row.edit ?? editOf(type, asRow(row), "update");
+            const types = edit.types && { ...edit.types, [property.name]: property.type };
+            set(row, withValue({ ...edit, types }, property.name, typed, row.values[property.name]));
+        },
         remove: (row) => set(row, row.edit?.op === "insert" ? null : editOf(type, asRow(row), "delete")),
         undo: (row) => set(row, null),
         settle: (row, property, isMine) => {
@@ -200,8 +218,10 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
         const { where: _where, sort: _sort, ...rest } = place;
         rename({ ...rest, where: next.where, ...(next.sort ? { sort: next.sort } : {}) });
     };
+    // a new Airport is an Entity too, if all others are
+    const labels = impliedLabels(useLabelSets(schema).data ?? [], type.name);
     const add = () => {
-        const row = newRow(type.name);
+        const row: Edit = { ...newRow(type.name), ...(schema.open ? { types: {}, labels } : {}) };
         setEdit(graph, branch.name, row.id, row);
         // after the row is in the page
         setTimeout(() => [...document.querySelectorAll<HTMLElement>("tr.added [data-cell$=' 0']")].at(-1)?.focus());
@@ -210,12 +230,12 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
     const byId = new Map(own.map((each) => [each.id, each]));
     const shown = (found.data?.rows ?? []).map((row, index): ShownRow => {
         const id = keys.length > 0 ? idOf(type.name, row.key) : String(index);
-        return { id, values: row.values, related: row.related, edit: byId.get(id) };
+        return { id, values: row.values, related: row.related, types: row.types, edit: byId.get(id) };
     });
     const onPage = new Set(shown.map((each) => each.id));
     const others = own
         .filter((each) => !onPage.has(each.id))
-        .map((edit): ShownRow => ({ id: edit.id, values: edit.seen, edit }));
+        .map((edit): ShownRow => ({ id: edit.id, values: edit.seen, types: edit.types, edit }));
     return (
         <>
             {found.error && <Failure error={found.error} retry={() => void found.refetch()} />}
@@ -246,13 +266,10 @@ function Rows({ place, schema, type, branch }: { place: DataPlace; schema: Schem
                         <Plus /> Add a row
                     </Button>
                 )}
+                {!readOnly && !isEdge(type) && labels.length > 1 && <code className="muted">:{labels.join(":")}</code>}
                 {isMoment(at) && <span className="muted">An earlier state cannot be changed.</span>}
                 {!isMoment(at) && !isReader && readOnly && (
-                    <span className="muted">
-                        {schema.open
-                            ? "A query can change an open graph."
-                            : "These rows have no key of their own. A query can change them."}
-                    </span>
+                    <span className="muted">These rows have no key of their own. A query can change them.</span>
                 )}
                 <Pager page={page} total={found.data?.total} turn={setPage} />
             </footer>

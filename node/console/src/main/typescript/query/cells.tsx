@@ -2,7 +2,8 @@
 import type { ReactNode } from "react";
 import type { Json, Schema } from "../base/api";
 import { TypeName } from "../base/parts";
-import { type NodeCell, caption, cell, hue, text } from "../base/values";
+import { type NodeCell, caption, cell, hue } from "../base/values";
+import { Brief, brief } from "./vector";
 
 const ITEMS_MAX = 20;
 
@@ -35,7 +36,7 @@ export function Value({ value, schema, onNode }: ValueOptions): ReactNode {
         }
         case "edge":
             return (
-                <span className="edge" title={text(found.edge.properties)}>
+                <span className="edge" title={brief(found.edge.properties)}>
                     {found.edge.type}
                 </span>
             );
@@ -51,13 +52,23 @@ export function Value({ value, schema, onNode }: ValueOptions): ReactNode {
             return found.items.some((item) => cell(item).kind === "node") ? (
                 <span className="path">{found.items.slice(0, ITEMS_MAX).map(each)}</span>
             ) : (
-                <code>{text(value)}</code>
+                <code>
+                    <Brief value={value} />
+                </code>
             );
         case "map":
-            return <code>{text(value)}</code>;
+            return (
+                <code>
+                    <Brief value={value} />
+                </code>
+            );
         case "text":
             return found.text;
         default:
-            return <span className="mono">{found.text}</span>;
+            return (
+                <span className="mono">
+                    <Brief value={value} />
+                </span>
+            );
     }
 }

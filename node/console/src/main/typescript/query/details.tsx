@@ -5,10 +5,11 @@ import type { Change, Json, NodeChange, NodeType, Schema } from "../base/api";
 import { count } from "../base/format";
 import { useNodeHistory } from "../base/data";
 import { Button, Link, Loaded, Time, TypeName } from "../base/parts";
-import { type NodeCell, hue, keyText, text, withLabels } from "../base/values";
+import { type NodeCell, hue, keyText, withLabels } from "../base/values";
 import { Value } from "./cells";
 import { name, nodePattern } from "./names";
 import { ask } from "./run";
+import { Brief, brief } from "./vector";
 
 /** The type of a node, or all its labels. */
 export const Labels = ({ node, schema }: { node: Pick<NodeCell, "type" | "labels">; schema: Schema | undefined }) =>
@@ -26,7 +27,7 @@ export function Properties({ node, schema }: { node: NodeCell; schema: Schema | 
             {names.map((each) => (
                 <div key={each}>
                     <dt title={type?.properties.find((property) => property.name === each)?.description}>{each}</dt>
-                    <dd title={text(node.properties[each])}>
+                    <dd title={brief(node.properties[each])}>
                         <Value value={node.properties[each]} schema={schema} />
                     </dd>
                 </div>
@@ -136,7 +137,13 @@ function HistoryEntry({ entry }: { entry: NodeChange }) {
             {change?.op === "update" ? (
                 changed(change).map(({ property, from, to }) => (
                     <div key={property} className="change">
-                        <code>{property}</code> <code className="faint">{text(from)} →</code> <code>{text(to)}</code>
+                        <code>{property}</code>{" "}
+                        <code className="faint">
+                            <Brief value={from} /> →
+                        </code>{" "}
+                        <code>
+                            <Brief value={to} />
+                        </code>
                     </div>
                 ))
             ) : (

@@ -8,6 +8,7 @@ import { go } from "../base/place";
 import { newKey, request } from "../base/request";
 import { text } from "../base/values";
 import { Dialog } from "../dialog";
+import { Brief } from "./vector";
 
 const ROWS_MAX = 100;
 
@@ -40,7 +41,9 @@ function Outcome({ result }: { result: QueryResult }) {
                             {result.rows.map((row, at) => (
                                 <tr key={at}>
                                     {row.map((value, column) => (
-                                        <td key={column}>{text(value)}</td>
+                                        <td key={column}>
+                                            <Brief value={value} />
+                                        </td>
                                     ))}
                                 </tr>
                             ))}

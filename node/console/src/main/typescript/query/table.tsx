@@ -1,9 +1,10 @@
 /** The rows of a result. Only those in view are in the page, so ten thousand are as fast as ten. */
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Json, QueryHeader, Schema } from "../base/api";
-import { type NodeCell, caption, cell, text } from "../base/values";
+import { type NodeCell, caption, cell } from "../base/values";
 import { Value } from "./cells";
 import { cellId } from "./graph";
+import { brief } from "./vector";
 
 const ROW = 29;
 const SPARE = 12;
@@ -33,7 +34,7 @@ function length(value: Json | undefined, schema: Schema | undefined): number {
         case "path":
             return found.path.nodes.reduce<number>((sum, node) => sum + length(node, schema) + 2, 0);
         default:
-            return text(value).length;
+            return brief(value).length;
     }
 }
 

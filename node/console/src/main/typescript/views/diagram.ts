@@ -1,5 +1,7 @@
 /** Places the types of a schema, so that related types are near each other and none overlap. */
 import type { NodeType, Schema } from "../base/api";
+import { count } from "../base/format";
+import { type LabelSet, labelCounts } from "./observed";
 
 export interface Box {
     name: string;
@@ -7,6 +9,9 @@ export interface Box {
     y: number;
     width: number;
     height: number;
+    count: number;
+    /** Further labels of its nodes, with their numbers unless all have them. */
+    labels: string[];
     /** The first properties, the key first. */
     lines: string[];
 }
@@ -30,6 +35,7 @@ export interface Diagram {
 export const BOX_HEAD = 44;
 export const LINE = 15;
 const LINES_MAX = 5;
+const LABELS_MAX = 4;
 const NAME_MAX = 28;
 /** About so many comparisons are spent on a layout. */
 const EFFORT = 20_000_000;
@@ -75,16 +81,29 @@ function curve(name: string, from: Box, to: Box, bend: number): Arrow {
 
 export const clipped = (name: string): string => (name.length > NAME_MAX ? `${name.slice(0, NAME_MAX - 1)}…` : name);
 
-function boxOf({ name, key, properties }: NodeType): Box {
+const shortened = (all: string[], most: number): string[] =>
+    all.length > most ? [...all.slice(0, most - 1), `${all.length - most + 1} more`] : all;
+
+/** @param sets those that begin with its label */
+function boxOf(schema: Schema, { name, key, properties }: NodeType, sets: LabelSet[]): Box {
+    const counts = labelCounts(sets);
+    const total = counts.get(name) ?? schema.counts?.[name] ?? 0;
+    const others = [...counts].filter(([label]) => label !== name);
+    const labels = shortened(
+        others.map(([label, nodes]) => `:${clipped(label)}${nodes < total ? ` (${count(nodes)})` : ""}`),
+        LABELS_MAX,
+    );
     const all = [...new Set([...key, ...properties.map((each) => each.name)])].map(clipped);
-    const lines = all.length > LINES_MAX ? [...all.slice(0, LINES_MAX - 1), `${all.length - LINES_MAX + 1} more`] : all;
-    const characters = Math.max(clipped(name).length, ...lines.map((each) => 0.88 * each.length));
+    const lines = shortened(all, LINES_MAX);
+    const characters = Math.max(clipped(name).length, ...[...labels, ...lines].map((each) => 0.88 * each.length));
     return {
         name,
         x: 0,
         y: 0,
         width: Math.max(96, characters * CHARACTER + 48),
-        height: BOX_HEAD + LINE * lines.length + 4,
+        height: BOX_HEAD + LINE * (labels.length + lines.length) + 4,
+        count: total,
+        labels,
         lines,
     };
 }
@@ -160,8 +179,12 @@ function place(boxes: Box[], edges: { name: string; from: Box; to: Box }[]): voi
     }
 }
 
-export function diagram(schema: Schema): Diagram {
-    const boxes = schema.nodes.map(boxOf);
+/** In an open graph, a node is only in the box of its first label, where its relationships end too. */
+export function diagram(schema: Schema, sets: LabelSet[] = []): Diagram {
+    const boxes = schema.nodes.flatMap((type) => {
+        const own = sets.filter((each) => each.labels[0] === type.name);
+        return sets.length > 0 && own.length === 0 ? [] : [boxOf(schema, type, own)];
+    });
     const named = new Map(boxes.map((box) => [box.name, box]));
     const edges = schema.edges.flatMap(({ name, from, to }) => {
         const ends = [named.get(from), named.get(to)];

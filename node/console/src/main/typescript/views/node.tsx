@@ -6,9 +6,9 @@ import { CopyButton, Link, Loaded, Placeholder, TypeName } from "../base/parts";
 import type { Place } from "../base/place";
 import { type NodeCell, caption, cell, hue, keyText } from "../base/values";
 import { Page } from "../frame";
-import { Value } from "../query/cells";
 import { Labels, type Neighbours, NodeHistory, Properties, neighbourQuery, useNeighbours } from "../query/details";
 import { ask } from "../query/run";
+import { brief } from "../query/vector";
 
 type NodePlace = Extract<Place, { view: "node" }>;
 
@@ -69,8 +69,7 @@ function Others({
                                                 .slice(0, SHOWN)
                                                 .map(([name, value]) => (
                                                     <span key={name}>
-                                                        <span className="faint">{name}</span>{" "}
-                                                        <Value value={value} schema={schema} />
+                                                        <span className="faint">{name}</span> {brief(value)}
                                                     </span>
                                                 ))}
                                     </span>

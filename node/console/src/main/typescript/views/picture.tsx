@@ -4,6 +4,7 @@ import type { Schema } from "../base/api";
 import { count, plural } from "../base/format";
 import { hue } from "../base/values";
 import { BOX_HEAD, LINE, clipped, diagram } from "./diagram";
+import { useLabelSets } from "./observed";
 
 export function Picture({
     schema,
@@ -14,7 +15,8 @@ export function Picture({
     chosen: string;
     choose: (type: string) => void;
 }) {
-    const { boxes, arrows, left, top, width, height } = useMemo(() => diagram(schema), [schema]);
+    const sets = useLabelSets(schema).data;
+    const { boxes, arrows, left, top, width, height } = useMemo(() => diagram(schema, sets), [schema, sets]);
     return (
         <svg
             className="schema-picture"
@@ -51,10 +53,15 @@ export function Picture({
                         {clipped(box.name)}
                     </text>
                     <text className="rows" x="27" y="36">
-                        {count(schema.counts?.[box.name] ?? 0)}
+                        {count(box.count)}
                     </text>
-                    {box.lines.map((line, index) => (
-                        <text key={index} className="rows" x="12" y={BOX_HEAD + 10 + LINE * index}>
+                    {[...box.labels, ...box.lines].map((line, index) => (
+                        <text
+                            key={index}
+                            className={index < box.labels.length ? "" : "rows"}
+                            x="12"
+                            y={BOX_HEAD + 10 + LINE * index}
+                        >
                             {line}
                         </text>
                     ))}

@@ -4,11 +4,12 @@ import { FileText, KeyRound, Workflow } from "lucide-react";
 import type { EdgeType, NodeType, Schema } from "../base/api";
 import { useSchema } from "../base/data";
 import { count } from "../base/format";
-import { CopyButton, Loaded, Segments, TypeName } from "../base/parts";
+import { CopyButton, Failure, Loaded, Segments, TypeName } from "../base/parts";
 import { type Place, go } from "../base/place";
 import { hue } from "../base/values";
 import { Bar } from "../frame";
 import { AtPicker } from "../query/at";
+import { labelCounts, useLabelSets, useRules } from "./observed";
 import { Picture } from "./picture";
 import { MigrationButton } from "./migration";
 
@@ -28,6 +29,9 @@ function TypeDetails({
     toggle: () => void;
 }) {
     const ends = "from" in type;
+    const sets = useLabelSets(schema).data ?? [];
+    const shared = labelCounts(sets.filter((each) => !ends && each.labels.includes(type.name)));
+    const others = [...shared].filter(([label]) => label !== type.name);
     return (
         <section className="type-details" id={`type-${type.name}`}>
             <button type="button" aria-expanded={open} data-row onClick={toggle}>
@@ -44,6 +48,16 @@ function TypeDetails({
                 <span className="space" />
                 <span className="number muted">{count(schema.counts?.[type.name] ?? 0)}</span>
             </button>
+            {others.length > 0 && (
+                <p className="muted shared-labels">
+                    {others
+                        .map(
+                            ([label, nodes]) =>
+                                `${nodes === shared.get(type.name) ? "all" : count(nodes)} also ${label}`,
+                        )
+                        .join(", ")}
+                </p>
+            )}
             {open && (
                 <div>
                     {type.description && <p className="muted">{type.description}</p>}
@@ -68,6 +82,29 @@ function TypeDetails({
             )}
         </section>
     );
+}
+
+/** The constraints and indexes of an open graph. */
+function Rules({ schema }: { schema: Schema }) {
+    const { data, error } = useRules(schema);
+    if (error) {
+        return <Failure error={error} />;
+    }
+    return Object.entries(data ?? {}).map(([title, rules]) => (
+        <section key={title} className="rules" aria-label={title}>
+            <h2>{title}</h2>
+            {rules.length === 0 && <p className="faint">None</p>}
+            {rules.map(({ name, kind, isOfNodes, labels, properties }) => (
+                <div key={name}>
+                    <code>
+                        <span className={isOfNodes ? "" : "edge"}>{labels.join("|")}</span> ({properties.join(", ")})
+                    </code>
+                    <span>{kind}</span>
+                    <small className="muted">{name}</small>
+                </div>
+            ))}
+        </section>
+    ));
 }
 
 export default function SchemaView({ place }: { place: SchemaPlace }) {
@@ -131,6 +168,7 @@ export default function SchemaView({ place }: { place: SchemaPlace }) {
                                     toggle={() => setChosen(type.name === chosen ? "" : type.name)}
                                 />
                             ))}
+                            {data.open && <Rules schema={data} />}
                         </aside>
                     </div>
                 )}

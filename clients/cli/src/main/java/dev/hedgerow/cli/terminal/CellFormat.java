@@ -13,12 +13,18 @@ import org.jspecify.annotations.Nullable;
 public final class CellFormat {
     private static final int LIST_CHARACTERS = 100;
 
+    /** A longer list of numbers counts as a vector. */
+    private static final int NUMBERS_MAX = 32;
+
     private CellFormat() {}
 
-    /** Formats a value. Nodes, edges and paths look as in Cypher. */
+    /** Formats a value. Nodes, edges and paths look as in Cypher, a vector is {@code vector(384)}. */
     public static String text(@Nullable Object value) {
         return switch (value) {
             case null -> "";
+            case List<?> list when isVector(list) -> vector(list);
+            case Map<?, ?> map when map.size() == 1 && map.get("$vector") instanceof List<?> list ->
+                    vector(list);
             case List<?> list -> joined(list);
             case Map<?, ?> map -> map(map);
             default -> value.toString();
@@ -28,6 +34,14 @@ public final class CellFormat {
     /** Whether the column's values are numbers, by the name of its Cypher type. */
     public static boolean isNumber(String type) {
         return List.of("INTEGER", "FLOAT", "DECIMAL").contains(type);
+    }
+
+    private static boolean isVector(List<?> list) {
+        return list.size() > NUMBERS_MAX && list.stream().allMatch(Number.class::isInstance);
+    }
+
+    private static String vector(List<?> coordinates) {
+        return "vector(" + coordinates.size() + ")";
     }
 
     private static String joined(List<?> list) {

@@ -48,6 +48,15 @@ class TableTest {
     }
 
     @Test
+    void vectorInACellShowsItsDimensions() {
+        assertThat(CellFormat.text(Map.of("e", Collections.nCopies(33, 0.5))))
+                .isEqualTo("{e: vector(33)}");
+        assertThat(CellFormat.text(Map.of("$vector", List.of(0.5, 1.0)))).isEqualTo("vector(2)");
+        assertThat(CellFormat.text(Collections.nCopies(32, 1))).startsWith("[1, 1");
+        assertThat(CellFormat.text(Collections.nCopies(33, "a"))).startsWith("[a, a");
+    }
+
+    @Test
     void logFoldsARunOfEqualCommitsAndReadsOnToFillItsLines() {
         var counts = Map.of("Node", new Counts(1, 0, 0));
         Function<String, History.Commit> commit =
