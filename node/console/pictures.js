@@ -1,5 +1,5 @@
 /**
- * Takes the screenshots in docs/images from a real server with the flights example.
+ * Takes the screenshots in docs/images from a real server with the flights example and the memory of the agents' demo.
  * After `./hedgerow build`, run `npm ci && npm run pictures` here. CHROMIUM can name the browser.
  */
 import { execFileSync, spawn } from "node:child_process";
@@ -16,9 +16,24 @@ const QUERY = `// The busiest routes of 2008
 MATCH (a:Airport)-[r:Route]->(b:Airport)
 WHERE r.flights > 8000 AND a.iata < b.iata AND a.state <> 'HI'
 RETURN a, r, b, r.flights AS flights ORDER BY flights DESC`;
+const remember = (customer, title, text) =>
+    `CALL hedgerow.embed("${text}") YIELD vector MERGE (c:Customer {name: "${customer}"}) MERGE (n:Fact {title: "${title}"})
+    ON CREATE SET n.uuid = randomUUID(), n.created_at = datetime() SET n.text = "${text}", n.embedding = vector MERGE (n)-[:ABOUT]->(c)`;
+const CALLS = [
+    remember("Ada Byron", "Ada's invoices", "Ada wants her invoices as PDF by e-mail, on the first of the month."),
+    remember(
+        "Katherine Johnson",
+        "Katherine's refund",
+        "Katherine was refunded for a delivery that came three days late.",
+    ),
+    "MATCH (f:Fact) WHERE f.text CONTAINS 'allergic' DETACH DELETE f",
+];
 
 const data = await mkdtemp(join(tmpdir(), "hedgerow-pictures-"));
-const server = spawn(HEDGEROW, ["up", "--port", "0", "--data", data], { stdio: ["ignore", "pipe", "inherit"] });
+execFileSync(HEDGEROW, ["demo", "--agent", "--exit", "--data", data]);
+const server = spawn(HEDGEROW, ["up", "--port", "0", "--data", data, "--embedding-models", "Xenova/all-MiniLM-L6-v2"], {
+    stdio: ["ignore", "pipe", "inherit"],
+});
 const hedgerow = (...words) =>
     execFileSync(HEDGEROW, [...words, "--data", data], { cwd: join(ROOT, "examples/flights"), encoding: "utf8" });
 
@@ -33,24 +48,24 @@ async function signInLink() {
     throw new Error("The server did not start");
 }
 
-/** Loads the graph, lets an agent propose changes, and returns the id of its review. */
-function prepare() {
+function loadFlights() {
     hedgerow("graph", "create", "flights", "flights.pg");
     const routes = "Route=flights-airport.csv:from=origin,to=destination,flights=count";
     hedgerow("load", "flights", "--null", "NA", "--node", "Airport=airports.csv", "--edge", routes, "-m", "Flights");
-    const check = "MATCH (a)-[r:Route]->(b) WHERE r.flights <= 0 RETURN a.iata AS from, b.iata AS to, r.flights";
-    hedgerow("check", "add", "flights", "Every route has flights", check);
-    const watched = "MATCH (:Airport {iata: 'ABE'})-[r:Route]->() RETURN sum(r.flights) AS departures";
-    hedgerow("check", "add", "flights", "Departures from ABE", watched, "--watch");
+}
 
-    const token = hedgerow("token", "create", "robin", "--right", "write", "--branches", "agent/").match(/hg_\S+/)[0];
+/** The review of the third agent of `hedgerow demo --agent`, as it was before the person decided. */
+function proposeAgain() {
+    const reviews = JSON.parse(hedgerow("review", "list", "memory", "--all", "--json"));
+    const undo = hedgerow("review", "undo", "memory", reviews.find((each) => each.from === "agent/finch").id);
+    hedgerow("review", "merge", "memory", undo.match(/rv_\w+$/m)[0]);
+    const token = hedgerow("token", "create", "finch", "--right", "write", "--branches", "agent/").match(/hg_\S+/)[0];
     const agent = (...words) => hedgerow(...words, "--token", token);
-    const write = (message, cypher) => agent("query", "flights@agent/allentown", cypher, "--message", message);
-    agent("branch", "create", "flights", "agent/allentown");
-    write("Name both cities", "MATCH (a:Airport {iata: 'ABE'}) SET a.city = 'Allentown-Bethlehem'");
-    write("Cut Cleveland", "MATCH (:Airport {iata: 'ABE'})-[r:Route]->(:Airport {iata: 'CLE'}) SET r.flights = 0");
-    const title = "Update Allentown's name and schedule";
-    return agent("review", "open", "flights", "agent/allentown", "-m", title).match(/rv_\w+/)[0];
+    agent("branch", "create", "memory", "agent/finch");
+    for (const cypher of CALLS) {
+        agent("query", "memory@agent/finch", cypher, "--message", "The calls of Tuesday");
+    }
+    return agent("review", "open", "memory", "agent/finch", "-m", "The calls of Tuesday").match(/rv_\w+/)[0];
 }
 
 async function photograph(browser, link, review) {
@@ -68,10 +83,10 @@ async function photograph(browser, link, review) {
     await page.waitForTimeout(8_000);
     await save("console.png");
 
-    await page.setViewportSize({ width: 1440, height: 540 });
-    await open(`/g/flights/reviews/${review}`);
-    await page.getByText("1 check failed").waitFor();
-    await page.getByText("Allentown-Bethlehem").first().waitFor();
+    await page.setViewportSize({ width: 1440, height: 700 });
+    await open(`/g/memory/reviews/${review}`);
+    await page.getByText("as PDF by e-mail").first().waitFor();
+    await page.locator(".small-drawing").waitFor();
     await save("review.png");
 }
 
@@ -81,7 +96,8 @@ const browser = await chromium.launch({
 });
 try {
     const link = await signInLink();
-    await photograph(browser, link, prepare());
+    loadFlights();
+    await photograph(browser, link, proposeAgain());
 } finally {
     await browser.close();
     server.kill();

@@ -18,7 +18,7 @@ from ._json import build
 from ._transport import Call, Transport, download, new_key, pages, path, unpack
 from .automation import Lock, Schedules
 from .draft import Draft
-from .errors import HedgerowError, InvalidRequestError
+from .errors import HedgerowError, InvalidRequestError, NotFoundError
 from .models import (
     Branch,
     Commit,

@@ -88,7 +88,11 @@ class Change:
         return f"{self.op} {row}"
 
     def _cells(self) -> tuple[str, str, str]:
-        return self.op, str(self).removeprefix(f"{self.op} "), self.view.details if self.view else ""
+        return (
+            self.op,
+            str(self).removeprefix(f"{self.op} "),
+            self.view.details if self.view else "",
+        )
 
 
 def _changes_html(head: str, changes: tuple[Change, ...], total: int) -> str:

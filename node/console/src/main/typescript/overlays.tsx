@@ -244,6 +244,7 @@ const keys: [string, string][] = [
     ["J, K", "Next and previous row"],
     ["1, 2, 3", "Choose a side of a conflict; Enter resolves it, N leads to the next"],
     ["G", "Draw the changes of a review, or those of the row"],
+    ["X", "Leave the row out of the review"],
     ["Enter", "Open the row"],
     ["[, ]", "Show the graph at the earlier or later commit"],
     ["?", "Show this list"],

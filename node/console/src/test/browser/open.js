@@ -23,7 +23,10 @@ await step("a review names entities by their captions", async () => {
     await page.goto(NODE_LINK);
     await page.getByRole("link", { name: "notes" }).first().waitFor();
     await page.goto(link(`/g/notes/reviews/${id}`));
-    await page.locator(".change-row", { hasText: ":labels" }).filter({ hasText: "Order {no: 120}" }).waitFor();
+    await page
+        .locator(".change-row", { hasText: "labels" })
+        .filter({ hasText: /120\s+Order:Paid/ })
+        .waitFor();
 });
 
 await step("a duplicate is unified", async () => {
@@ -37,7 +40,7 @@ await step("a duplicate is unified", async () => {
 });
 
 await step("an edited float and a decided date keep their types", async () => {
-    await page.locator(".change-row", { hasText: "price" }).getByRole("button").click();
+    await page.locator(".fields > div", { hasText: "price" }).getByRole("button").click();
     await page.getByLabel("price on dev").fill("98");
     await page.keyboard.press("Enter");
     await page.locator(".editable", { hasText: "98" }).waitFor();

@@ -1,6 +1,6 @@
 /** An agent asks for a merge by MCP. A person corrects, decides and merges in the browser. */
 import assert from "node:assert/strict";
-import { NODE_LINK, NODE_URL, api, checkView, context, end, link, page, step } from "./browser.js";
+import { NODE_LINK, NODE_URL, api, checkAccessibility, checkView, context, end, link, page, step } from "./browser.js";
 
 const GRAPH = "/v1/graphs/supply";
 const BRANCH = "agent/lead-times";
@@ -234,6 +234,36 @@ await step("a change of the schema is explained, and the author reads why it was
     const { reviews } = await tool("reviews", { review: id });
     assert.equal(reviews[0].reason, "The queries use this name");
     await page.goBack();
+});
+
+await step("a reviewer leaves a group out by keyboard", async () => {
+    const memory = (at, cypher) => api("POST", "/v1/graphs/memory/query", { at, cypher });
+    await api("POST", "/v1/graphs", { name: "memory" });
+    await memory("main", "CREATE (:Fact {name: 'kept', text: 'It is an airport', e: [i IN range(1, 40) | 1.0]})");
+    await api("POST", "/v1/graphs/memory/branches", { name: "dev" });
+    await memory(
+        "dev",
+        `MATCH (f) SET f.text = 'It is a large airport', f.e = [i IN range(1, 40) | i * 0.25]
+        CREATE (:A {name: '<b>good</b>'})-[:KNOWS]->(:B {name: 'bad'}) FOREACH (i IN range(1, 25) | CREATE (:C {id: i}))`,
+    );
+    const { id } = await api("POST", "/v1/graphs/memory/reviews", { from: "dev" });
+    const before = page.url();
+    await page.goto(link(`/g/memory/reviews/${id}`));
+    await page.locator("ins", { hasText: "a large" }).waitFor();
+    await page.getByRole("button", { name: "Show 22 more" }).press("Enter");
+    await page.getByRole("link", { name: "25", exact: true }).waitFor();
+    await page.getByRole("button", { name: "vector(40)" }).press("Enter");
+    await page.getByRole("dialog").getByText("9.75").waitFor();
+    await page.keyboard.press("Escape");
+    await page.getByRole("link", { name: "bad", exact: true }).press("x");
+    await page.keyboard.type("Not true");
+    await page.keyboard.press("Enter");
+    await page.getByRole("alert").getByText(`"<b>good</b>" KNOWS "bad"`).waitFor();
+    await page.keyboard.press("Enter");
+    await page.locator(".left-out", { hasText: "Not true" }).waitFor();
+    await page.getByRole("button", { name: "Merge 27 changes" }).waitFor();
+    await checkAccessibility("groups");
+    await page.goto(before);
 });
 
 await step("a reader sees why there is no merge", async () => {

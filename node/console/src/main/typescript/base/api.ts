@@ -79,15 +79,19 @@ export interface Branch {
     allowSelfMerge: boolean;
     /** Among tokens with a branch prefix, the only one that may change it */
     owner?: string;
-    /** The number of commits that the parent does not contain, at most 1,000 */
+    /** The number of commits that the parent does not contain, at most 100 */
     ahead: number;
-    /** The number of commits of the parent that the branch does not contain, at most 1,000 */
+    /** The number of commits of the parent that the branch does not contain, at most 100 */
     behind: number;
     /** Its newest commit */
     last?: Commit;
     /** What the caller may do */
     may: ("write" | "merge")[];
     lastOperation?: Operation;
+    /** When its time to live ends, unless it gets a commit */
+    expiresAt?: string;
+    /** Whether its merge deletes it */
+    deleteOnMerge: boolean;
 }
 
 /** A page of branches. `next` is the position of the next page, empty on the last one. */
@@ -102,6 +106,13 @@ export interface Capacity {
     graphs: number;
     bytes: number;
     memoryBytes: number;
+}
+
+/** The name of a node. */
+export interface Caption {
+    text: string;
+    /** Only if another node of the review or page has a caption that looks the same */
+    key?: string;
 }
 
 /** One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat. */
@@ -151,8 +162,10 @@ export interface Change {
     to?: Json;
     before?: Record<string, Json>;
     data?: Record<string, Json>;
-    /** Only in an open graph */
+    /** Only for a node of an open graph */
     entity?: ChangedEntity;
+    /** Not in the feed */
+    view?: ChangeView;
 }
 
 /** A request to change a branch. */
@@ -172,6 +185,32 @@ export interface ChangeGraphs {
     file?: string;
     /** For a plan, `next` of the previous page */
     after?: string;
+}
+
+/** A created or deleted node with its relationships, the same change of many rows, or any other row alone. */
+export interface ChangeGroup {
+    id: string;
+    op: "insert" | "update" | "delete";
+    /** The number of all its rows */
+    rows: number;
+    /** Whether it has the same change of many rows */
+    many: boolean;
+    /** What it does; absent for one row */
+    title?: string;
+    /** Its first rows, whose `before` and `data` lack the vectors */
+    samples: Change[];
+    /** The title and the samples, on several lines */
+    text: string;
+}
+
+/** A page of the groups of a review, deletions first. Every row of the merge is in exactly one. */
+export interface ChangeGroupPage {
+    fromCommit: string;
+    intoCommit: string;
+    /** The changes of the whole review by label */
+    summary: Record<string, Counts>;
+    groups: ChangeGroup[];
+    next?: string;
 }
 
 /** A request to change the leader. */
@@ -197,6 +236,13 @@ export interface ChangeRetention {
     days: number;
 }
 
+/** Changes of the rules. An entry replaces the one of its name, null removes that, and others stay. */
+export interface ChangeRules {
+    merges?: Record<string, MergeRule>;
+    lifetimes?: Record<string, Lifetime>;
+    captions?: Record<string, string>;
+}
+
 /** A request to change a schema. */
 export interface ChangeSchema {
     /** The text of a .pg file */
@@ -216,14 +262,41 @@ export interface ChangeSource {
     action: "touch" | "pause" | "resume" | "skip" | "rebuild" | "migrate";
 }
 
-/** A changed node or relationship of an open graph. */
+/** A changed row as people and models read it. In all of its texts, backslashes and characters that are invisible or control a display are escaped. */
+export interface ChangeView {
+    /** Names the row within a review */
+    id: string;
+    /** The labels, joined by colons, or the relationship type */
+    label: string;
+    /** The node, or the source and the target of a relationship */
+    nodes: Caption[];
+    /** The changed properties: texts first, identifiers and times last */
+    fields: ChangedField[];
+    /** The label and the captions as text */
+    subject: string;
+    /** The fields on one line. Long values are cut, and those that say little about a new or deleted row are only counted. */
+    details: string;
+}
+
+/** A changed node of an open graph. */
 export interface ChangedEntity {
-    /** Names it for people. That of a relationship names its ends, as far as they are known. */
-    caption: string;
     /** Of a node that existed */
     labelsBefore?: string[];
     /** Of a node that exists afterwards */
     labels?: string[];
+}
+
+/** A property before and after the change; absent where the row has none. */
+export interface ChangedField {
+    name: string;
+    /** `row` stands for the labels, or for what the id was derived from */
+    kind: "row" | "text" | "value" | "vector" | "identifier";
+    before?: string;
+    after?: string;
+    /** The difference of two texts */
+    words?: Span[];
+    /** The cosine of two vectors */
+    similarity?: number;
 }
 
 /** A row with the same key and other values in both results. */
@@ -416,6 +489,8 @@ export interface CreateBranch {
     name: string;
     /** A view. Default: `main`. */
     from?: string;
+    /** Default: that of its prefix in the rules of the graph, or none */
+    lifetime?: Lifetime;
 }
 
 /** A request to add a cell. */
@@ -768,6 +843,16 @@ export interface GraphQueryPage {
     next?: string;
 }
 
+/** The rules of a graph. */
+export interface GraphRules {
+    /** By the name of the protected branch */
+    merges: Record<string, MergeRule>;
+    /** By a prefix of names, for branches that have none of their own. The longest one applies. */
+    lifetimes: Record<string, Lifetime>;
+    /** By label: the property that names its nodes */
+    captions: Record<string, string>;
+}
+
 /** The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old. */
 export interface GraphStorage {
     graph: string;
@@ -907,6 +992,49 @@ export interface KeyPage {
     next?: string;
 }
 
+/** A request to leave rows out of a review. */
+export interface LeaveOut {
+    /** Of rows or groups */
+    ids: string[];
+    /** The head of the merged branch that you have seen */
+    ifFrom: string;
+    /** For the author */
+    reason?: string;
+    /** Whether other rows may go that depend on these */
+    withDependents?: boolean;
+}
+
+/** The result of a request to leave rows out. */
+export interface LeaveOutResult {
+    /** The new head of the merged branch; absent if there are dependents that were not allowed to go */
+    commit?: string;
+    /** With the dependents */
+    rows: number;
+    dependents: number;
+    /** The first 100 dependents, a line each */
+    changes: string[];
+}
+
+/** Rows that a reviewer has returned to the merge base. */
+export interface LeftOut {
+    actor: string;
+    at: string;
+    /** On the merged branch */
+    commit: string;
+    reason: string;
+    rows: number;
+    /** The first 100, a line each; none after an erasure in the graph */
+    changes: string[];
+}
+
+/** When a branch is deleted. */
+export interface Lifetime {
+    /** After its last commit, unless it is protected, or has an open review, a release, an operation or a fork */
+    ttlSeconds?: number;
+    /** By its merge, unless it has got another commit */
+    deleteOnMerge?: boolean;
+}
+
 /** The fields of a form for `LOAD`. */
 export interface LoadForm {
     on?: string;
@@ -1039,6 +1167,20 @@ export interface MergeReview {
     message?: string;
     /** Why the branch is merged although a check fails */
     reason?: string;
+}
+
+/** Which reviews are merged when they are opened. They must also pass all checks, have no conflict, and change neither schema nor stored queries. */
+export interface MergeRule {
+    /** The maximum number of changed rows in a review */
+    rows: number;
+    /** The maximum number of deleted rows in a review. Default: 0. */
+    deletions?: number;
+    /** Of all reviews that the rule merges. Default: 100 times `rows`. */
+    rowsPerHour?: number;
+    /** Default: 100 times `deletions` */
+    deletionsPerHour?: number;
+    /** All that a changed node may have before and after, and the relationship types. Default: any. */
+    labels?: string[];
 }
 
 /** A request to move a graph with its subgraphs. */
@@ -1700,6 +1842,10 @@ export interface Review {
     reason?: string;
     /** The commit of the merge */
     merged?: string;
+    /** What reviewers have taken out of the branch; absent in lists */
+    leftOut?: LeftOut[];
+    /** Why the rule of `into` has not merged it */
+    notAutomatic?: string;
 }
 
 /** A conflict, and the decision that applies to its present values. */
@@ -1919,6 +2065,8 @@ export interface Schema {
     open: boolean;
     /** Whether it has a full-text index or vectors, which a search needs */
     searchable: boolean;
+    /** By label, the property that the rules of the graph give as the name of its nodes */
+    captions: Record<string, string>;
     nodes: NodeType[];
     edges: EdgeType[];
     /** The number of nodes or edges by type */
@@ -2155,6 +2303,12 @@ export interface SourceUpstream {
     /** In the place of `tables`: that of a plan, edited */
     mapping?: Record<string, Json>[];
     tenant?: SourceTenant;
+}
+
+/** A part of a word diff. */
+export interface Span {
+    op: "keep" | "insert" | "delete";
+    text: string;
 }
 
 /** An export that the node writes. */

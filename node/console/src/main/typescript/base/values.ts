@@ -142,6 +142,10 @@ export function captionProperty(type: NodeType | undefined): string | undefined 
     return CAPTIONS.find((name) => type?.properties.some((each) => each.name === name && each.type === "String"));
 }
 
+/** The property that the rules of the graph give for a label. */
+export const chosenCaption = (schema: Schema | undefined, label: string): string | undefined =>
+    schema && Object.hasOwn(schema.captions, label) ? schema.captions[label] : undefined;
+
 /**
  * The name of a node for people: a property such as `name`, else its key.
  *
@@ -155,15 +159,17 @@ export function caption(
     identity?: string,
 ): string {
     // the nodes of one label need not have the same properties
-    const property = schema?.open
-        ? CAPTIONS.find((name) => typeof properties?.[name] === "string")
-        : captionProperty(schema?.nodes.find((each) => each.name === type));
+    const property =
+        chosenCaption(schema, type) ??
+        (schema?.open
+            ? CAPTIONS.find((name) => typeof properties?.[name] === "string")
+            : captionProperty(schema?.nodes.find((each) => each.name === type)));
     const value = property && properties ? properties[property] : undefined;
     return typeof value === "string" && value !== "" ? value : (identity ?? keyText(key));
 }
 
 /** Stands where the name of a property is expected. */
-export const LABELS = ":labels";
+const LABELS = ":labels";
 
 /** An update of an open graph's node, with its labels among the properties if they change. */
 export function withLabels(change: Change): Change {

@@ -1,7 +1,7 @@
 /** The rows of a type. The node filters, sorts and pages them. */
 import { useQuery } from "@tanstack/react-query";
 import type { EdgeType, Json, NodeType, Property, Schema } from "../base/api";
-import { type EdgeCell, type NodeCell, caption, captionProperty, cell } from "../base/values";
+import { type EdgeCell, type NodeCell, caption, captionProperty, chosenCaption, cell } from "../base/values";
 import { edgePattern, name } from "../query/names";
 import { ask } from "../query/run";
 import { type Condition, condition, isNumber, numeric, openType } from "./values";
@@ -63,7 +63,7 @@ const endProperty = (schema: Schema, end: "from" | "to", type: string): Property
 
 /** Observed properties have no order. People read the caption and the texts first, identifiers and timestamps last. */
 function ordered(schema: Schema, type: RowType): Property[] {
-    const first = captionProperty(type);
+    const first = chosenCaption(schema, type.name) ?? captionProperty(type);
     const rank = ({ name, type }: Property): number =>
         [
             name === first,
@@ -128,7 +128,7 @@ function rowOf(schema: Schema, type: RowType, returned: Json): Row {
 
 /** The expression that filters, sorts and finds the ends of an open graph's relationships. */
 export function endCaption(schema: Schema, label: string, variable: string): string {
-    const property = captionProperty(schema.nodes.find((each) => each.name === label));
+    const property = chosenCaption(schema, label) ?? captionProperty(schema.nodes.find((each) => each.name === label));
     return property ? `${variable}.${name(property)}` : `elementId(${variable})`;
 }
 

@@ -38,7 +38,7 @@ export function brief(value: Json | undefined): string {
     return typeof simple === "string" ? simple : JSON.stringify(simple);
 }
 
-function AllValues({ value, onClose }: { value: Json; onClose: () => void }) {
+export function AllValues({ value, onClose }: { value: Json; onClose: () => void }) {
     const vector = coordinates(value);
     const all = plain(vector ?? value);
     const title = vector ? brief(value) : "All values";

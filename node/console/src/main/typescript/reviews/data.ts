@@ -1,7 +1,7 @@
 /** Requests to merge a branch, and what their merge would do. */
 import { useEffect, useRef, useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import type { Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
+import type { ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
 import { after, get, graphPath } from "../base/data";
 import { refreshMs } from "../base/live";
 import { Problem, lineGroups, request, send } from "../base/request";
@@ -47,17 +47,41 @@ export const useConflicts = (graph: string, id: string, version: string) =>
         getNextPageParam: (page) => page.next,
     });
 
-export const useChanges = (graph: string, id: string, version: string, type: string) =>
+/** A review, and the state of it that the page shows. */
+export interface Seen {
+    graph: string;
+    review: string;
+    fromCommit: string;
+    intoCommit: string;
+    decisions: string;
+}
+
+export const useGroups = (seen: Seen, label: string) =>
     useInfiniteQuery({
-        queryKey: ["changes", graph, id, version, type],
+        queryKey: ["changes", seen.graph, seen.review, seen, label],
         queryFn: ({ signal, pageParam }) =>
-            get<Diff>(
-                `${reviewPath(graph, id)}/changes?limit=${CHANGES}${type && `&type=${encodeURIComponent(type)}`}` +
+            get<ChangeGroupPage>(
+                `${reviewPath(seen.graph, seen.review)}/groups?limit=${CHANGES}&intoCommit=${seen.intoCommit}` +
+                    (label && `&label=${encodeURIComponent(label)}`) +
                     after(pageParam),
                 signal,
             ),
         initialPageParam: "",
         getNextPageParam: (page) => page.next,
+    });
+
+export const changesPath = (seen: Seen, group: string): string =>
+    `${reviewPath(seen.graph, seen.review)}/changes?limit=${CHANGES}&intoCommit=${seen.intoCommit}&group=${group}`;
+
+export const useGroupRows = (seen: Seen, group: string, enabled: boolean) =>
+    useInfiniteQuery({
+        queryKey: ["group", seen, group],
+        queryFn: ({ signal, pageParam }) => get<Diff>(changesPath(seen, group) + after(pageParam), signal),
+        initialPageParam: "",
+        getNextPageParam: (page) => page.next,
+        staleTime: Infinity,
+        placeholderData: undefined,
+        enabled,
     });
 
 export interface Comparisons {

@@ -218,6 +218,11 @@ export function MergeCard({
                     {effect.objection}
                 </Gate>
             )}
+            {review.notAutomatic && (
+                <Gate tone="changed" icon={<CircleAlert />} title="Not merged automatically">
+                    {review.notAutomatic}
+                </Gate>
+            )}
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
             {failed && mayMerge && caller?.right === "administer" && (
                 <label className="reason">

@@ -156,11 +156,11 @@ class Collection {
         }
     }
 
-    change({ op, type, edge, key = null, from = null, to = null, before, data, entity }: Change) {
+    change({ op, type, edge, key = null, from = null, to = null, before, data, view }: Change) {
         const state = states[op];
         if (type !== undefined) {
             this.node(
-                { type, key, properties: data ?? before, caption: entity?.caption },
+                { type, key, properties: data ?? before, caption: view?.nodes[0]?.text },
                 state,
                 op === "update" ? differing(before, data) : [],
             );

@@ -8,9 +8,10 @@ import { Button, Chip, CopyButton, Link, Loaded, Placeholder, Time } from "../ba
 import { Bar } from "../frame";
 import { ChangeSection } from "./changes";
 import { ConflictSection } from "./conflicts";
-import { useChanges, useComparisons, useConflicts, useReview } from "./data";
+import { useComparisons, useConflicts, useGroups, useReview } from "./data";
 import { DrawingCard } from "./drawing";
 import { EffectSections, SchemaSection } from "./effect";
+import { Groups, LeftOutSection } from "./groups";
 import { ReviewTabs } from "./tabs";
 import { EndCard, MergeCard, NoEffectCard } from "./merge";
 
@@ -108,7 +109,10 @@ function OpenReview({
     const version = `${seen.fromCommit} ${seen.intoCommit} ${seen.decisions}`;
     const comparisons = useComparisons(graph, review.id, version);
     const conflicts = useConflicts(graph, review.id, version);
-    const changes = useChanges(graph, review.id, version, type);
+    const state = { graph, review: review.id, ...shown(seen) };
+    const changes = useGroups(state, type);
+    const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
+    const samples = groups.flatMap((group) => group.samples);
     const branches = useBranches(graph).data?.branches ?? [];
     const may = (branch: string, what: "write" | "merge") =>
         branches.find((each) => each.name === branch)?.may.includes(what) ?? false;
@@ -129,7 +133,10 @@ function OpenReview({
             .finally(() => setPending((before) => before - 1));
         await stored;
     };
-    const commit = async () => setSeen((await reread()) ?? seen);
+    const commit = async () => {
+        setSeen((await reread()) ?? seen);
+        setType("");
+    };
     return (
         <div className="review-body">
             <div className="review-main">
@@ -175,14 +182,24 @@ function OpenReview({
                             schema={schema}
                             mayWrite={may(review.from, "write")}
                             onCommitted={() => void commit()}
-                            counts={pages[0]!.counts}
-                            changes={pages.flatMap((page) => page.changes)}
+                            counts={pages[0]!.summary}
+                            changes={samples}
+                            list={(options) => (
+                                <Groups
+                                    groups={groups}
+                                    seen={state}
+                                    author={review.author}
+                                    mayMerge={may(review.into, "merge")}
+                                    options={options}
+                                />
+                            )}
                             type={type}
                             setType={setType}
                             more={more(changes, "More changes")}
                         />
                     )}
                 </Loaded>
+                <LeftOutSection review={review} />
             </div>
             <aside aria-label="Merge">
                 <MergeCard
@@ -198,7 +215,7 @@ function OpenReview({
                     version={version}
                     branches={review}
                     schema={schema}
-                    changes={changes.data?.pages.flatMap((page) => page.changes) ?? []}
+                    changes={samples}
                 />
                 <CommitCard
                     graph={graph}
@@ -267,6 +284,7 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                         <div className="review-body">
                             <div className="review-main">
                                 <Heading review={found} />
+                                <LeftOutSection review={found} />
                             </div>
                             <aside aria-label="Merge">
                                 {isOpen(found) ? (

@@ -3,7 +3,7 @@ import { type FormEvent, useState } from "react";
 import { GitPullRequestArrow, History, Lock, LockOpen, Plus, SquareTerminal, Table2, Trash2 } from "lucide-react";
 import type { Branch } from "../base/api";
 import { client, graphPath, useBranches, useCaller } from "../base/data";
-import { count } from "../base/format";
+import { dayAndTime, count } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
 import { go } from "../base/place";
 import { newKey, request } from "../base/request";
@@ -11,6 +11,7 @@ import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { reviewPath } from "../reviews/data";
 import { Difference } from "./difference";
+import { Rules } from "./rules";
 import { TagList } from "./tags";
 
 const branchPath = (graph: string, name: string): string => `${graphPath(graph)}/branches/${encodeURIComponent(name)}`;
@@ -116,8 +117,21 @@ function BranchDetails({ graph, branch, branches }: { graph: string; branch: Bra
     );
 }
 
+/** The node counts no further. */
+const commits = (number: number): string => (number < 100 ? count(number) : "99+");
+
 function BranchItem(options: { graph: string; branch: Branch; branches: Branch[] }) {
-    const { name, parent, ahead, behind, last, lastOperation, protected: isProtected } = options.branch;
+    const {
+        name,
+        parent,
+        ahead,
+        behind,
+        last,
+        lastOperation,
+        expiresAt,
+        deleteOnMerge,
+        protected: isProtected,
+    } = options.branch;
     const [open, setOpen] = useState(false);
     return (
         <details className="version" open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
@@ -131,9 +145,11 @@ function BranchItem(options: { graph: string; branch: Branch; branches: Branch[]
                     )}
                     {lastOperation?.state === "failed" && <Chip tone="bad">{lastOperation.kind} failed</Chip>}
                     {lastOperation && !lastOperation.endedAt && <Chip tone="info">{lastOperation.kind} runs</Chip>}
-                    {ahead > 0 && <Chip tone="info">{`${count(ahead)} ahead`}</Chip>}
-                    {behind > 0 && <Chip tone="warn">{`${count(behind)} behind ${parent}`}</Chip>}
+                    {ahead > 0 && <Chip tone="info">{`${commits(ahead)} ahead`}</Chip>}
+                    {behind > 0 && <Chip tone="warn">{`${commits(behind)} behind ${parent}`}</Chip>}
                     {parent && ahead === 0 && behind === 0 && <Chip>same as {parent}</Chip>}
+                    {expiresAt && <Chip title="Unless it gets a commit">expires {dayAndTime(expiresAt)}</Chip>}
+                    {deleteOnMerge && <Chip>ends with its merge</Chip>}
                 </span>
                 <span className="muted ellipsis">{last?.message || "No message"}</span>
                 <span className="muted ellipsis">{last?.actor}</span>
@@ -209,6 +225,7 @@ export default function BranchesView({ graph }: { graph: string }) {
                     </div>
                 )}
             </Loaded>
+            <Rules graph={graph} />
             <TagList graph={graph} />
         </Page>
     );

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.columns.CypherExpressions;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
+import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.Graphs;
@@ -126,7 +127,8 @@ class MergeModelTest {
                         "revert",
                         "cherry-pick",
                         "revert of a schema",
-                        "merged tag");
+                        "merged tag",
+                        "left out");
     }
 
     /** The same commits in the graph and in the model. */
@@ -197,7 +199,8 @@ class MergeModelTest {
             try {
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
-                    switch (random.nextInt(-5, evolves ? 28 : 24)) {
+                    switch (random.nextInt(-6, evolves ? 28 : 24)) {
+                        case -6 -> leaveOut(branch, one());
                         case -5 -> tag("t" + random.nextInt(3), branch);
                         case -4, -3 -> pick(MergeRequest.Source.REVERT, branch, branch);
                         case -2, -1 -> pick(MergeRequest.Source.CHERRY_PICK, one(), branch);
@@ -443,6 +446,42 @@ class MergeModelTest {
             check(branch);
         }
 
+        /** Returns one row of a branch to its merge base with another one. */
+        private void leaveOut(String branch, String into) {
+            if (branch.equals(into) || evolves || picked || (collected && forkedEarlier)) {
+                return;
+            }
+            Version head = head(branch);
+            Optional<ViewAddress> base = graph.mergeBase(branch, into);
+            if (base.isEmpty()) {
+                return;
+            }
+            String name = Integer.toString(random.nextInt(ROWS));
+            story.add("%s (%d) leaves %s out against %s".formatted(branch, versions, name, into));
+            Map<String, Object> row =
+                    base(head(into).reach(), head.reach(), head.schema()).get("P[" + name + "]");
+            var rows = new TreeMap<>(head.rows());
+            rows.compute("P[" + name + "]", (_, _) -> row);
+            var part =
+                    new MergeRequest.RevertTo.Part(
+                            Set.of(EntityKey.NodeKey.of("P", head.schema().key(name))), _ -> {});
+            var request =
+                    new MergeRequest.RevertTo(
+                            branch,
+                            base.get(),
+                            Optional.of(head.commit()),
+                            "",
+                            "ann",
+                            Optional.empty(),
+                            Optional.of(part));
+            if (!graph.revertTo(request, _ -> {}).orThrow().commit().equals(head.commit())) {
+                commit(branch, List.of(head), rows);
+                seen.add("left out");
+            }
+            assertThat(head(branch).rows()).isEqualTo(rows);
+            check(branch);
+        }
+
         private void release(String branch) {
             List<Version> known = releases.getOrDefault(branch, List.of());
             LockClaim claim =
@@ -629,6 +668,14 @@ class MergeModelTest {
                 commit = commit.parents().getFirst();
             }
             if (collected || commit.parents().isEmpty()) {
+                return;
+            }
+            // undoing the drop of a property that is back changes no row, which the model's states
+            // cannot say
+            ModelSchema then = commit.schema();
+            if (source == MergeRequest.Source.REVERT
+                    && commit.parents().getFirst().schema().columns().stream()
+                            .anyMatch(each -> !then.has(each) && head(into).schema().has(each))) {
                 return;
             }
             story.add("%s %d on %s (%d)".formatted(source.verb(), commit.number(), into, versions));

@@ -30,7 +30,7 @@ public final class HelpLayout {
                             "Queries", "query shell search show", "find stored analyze queries"),
                     new Section(
                             "Versions",
-                            "branch merge tag log diff revert cherry-pick review",
+                            "branch merge tag log diff revert cherry-pick review rule",
                             "check release history"),
                     new Section("Automation", "", "source schedule webhook"),
                     new Section("Agents and access", "mcp token", ""),

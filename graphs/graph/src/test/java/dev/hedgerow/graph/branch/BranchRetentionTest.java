@@ -26,9 +26,11 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +124,43 @@ final class BranchRetentionTest {
         assertThat(graph.merge(toMain)).isInstanceOf(MergeOutcome.Merged.class);
         assertThat(ageAt(new ViewAddress.Head(Branch.MAIN), "ann")).isEqualTo("3");
         assertThat(ageAt(new ViewAddress.Head(Branch.MAIN), "bob")).isEqualTo("2");
+    }
+
+    @Test
+    void forkKeepsTheMergeBaseThatItSharedWithMain() {
+        graph.createBranch(CreateBranch.of("dev", "ann"));
+        CommitTimestamp base = age("dev", "ann", 1);
+        assertThat(graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+                .isInstanceOf(MergeOutcome.Merged.class);
+        graph.createBranch(CreateBranch.of("fork", "ann"));
+        age("dev", "ann", 2);
+        assertThat(graph.merge(MergeRequest.of("dev", Branch.MAIN, "ann")))
+                .isInstanceOf(MergeOutcome.Merged.class);
+        store.collect();
+
+        assertThat(graph.merge(MergeRequest.of("dev", "fork", "ann")))
+                .isInstanceOf(MergeOutcome.Merged.class);
+
+        assertThat(ageAt(new ViewAddress.Head("fork"), "ann")).isEqualTo("2");
+        List.of("fork", "dev").forEach(graph::deleteBranch);
+        store.collect();
+        assertGone(base);
+    }
+
+    @Test
+    void transactionThatReadsAHeadConflictsWithTheNextCommit() {
+        graph.createBranch(CreateBranch.of("dev", "ann"));
+        var heads = new ArrayList<CommitTimestamp>();
+        var _ =
+                store.transact(tx -> {
+                    heads.add(graph.head(tx, "dev"));
+                    if (heads.size() == 1) {
+                        CompletableFuture.runAsync(() -> age("dev", "ann", 1)).join();
+                    }
+                    graph.deleteBranch(tx, "dev");
+                    return true;
+                });
+        assertThat(heads).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test

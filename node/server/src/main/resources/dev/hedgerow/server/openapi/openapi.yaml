@@ -691,7 +691,7 @@ paths:
     post:
       tags: [Review]
       operationId: openReview
-      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request replaces its title and message, and opens it again if it was returned. The merge of the branches ends it."
+      description: "Asks for the merge of a branch, for callers that may not merge it themselves. Two branches have one review that has not ended: a further request replaces its title and message, and opens it again if it was returned. The merge of the branches ends it. If the rule of `into` allows it, it is merged at once."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -718,12 +718,63 @@ paths:
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
+        - {name: group, in: query, description: "Lists only the rows of the group, or the row, with this id", schema: {type: string}}
+        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count", schema: {type: string}}
         - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Diff"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/groups:
+    get:
+      tags: [Review]
+      operationId: listReviewGroups
+      description: "The same changes for people: in groups, with a summary by label."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {name: label, in: query, description: "Lists only groups with rows of this entry of the summary", schema: {type: string}}
+        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count", schema: {type: string}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeGroupPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/leave-out:
+    post:
+      tags: [Review]
+      operationId: leaveOut
+      description: "Returns rows to the merge base, with a commit on the merged branch. It needs the right to merge, and makes nobody an author. The review keeps the rows and the reason for its author."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/LeaveOut"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/LeaveOutResult"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/rules:
+    get:
+      tags: [Review]
+      operationId: showRules
+      description: "The rules for automatic merges, the lifetimes of branches, and captions."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphRules"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [Review]
+      operationId: changeRules
+      description: "Changes some of the rules. Needs the right to administer all branches."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeRules"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/GraphRules"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/reviews/{review}/conflicts:
     get:
@@ -1953,7 +2004,7 @@ components:
     Branch:
       description: "A branch and its head. Every branch except the first has its parent and the commit at which it starts."
       type: object
-      required: [graph, name, commit, protected, allowSelfMerge, ahead, behind, may]
+      required: [graph, name, commit, protected, allowSelfMerge, ahead, behind, may, deleteOnMerge]
       properties:
         graph: {type: string}
         name: {type: string}
@@ -1964,11 +2015,13 @@ components:
         protected: {type: boolean, description: "Whether only merges of reviews change it"}
         allowSelfMerge: {type: boolean, description: "Whether authors may merge their own reviews although it is protected"}
         owner: {type: string, description: "Among tokens with a branch prefix, the only one that may change it"}
-        ahead: {type: integer, description: "The number of commits that the parent does not contain, at most 1,000"}
-        behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 1,000"}
+        ahead: {type: integer, description: "The number of commits that the parent does not contain, at most 100"}
+        behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 100"}
         last: {$ref: "#/components/schemas/Commit", description: "Its newest commit"}
         may: {type: array, items: {type: string, enum: [write, merge]}, description: "What the caller may do"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
+        expiresAt: {type: string, format: date-time, description: "When its time to live ends, unless it gets a commit"}
+        deleteOnMerge: {type: boolean, description: "Whether its merge deletes it"}
     BranchPage:
       description: "A page of branches. `next` is the position of the next page, empty on the last one."
       type: object
@@ -1985,6 +2038,13 @@ components:
         graphs: {type: integer}
         bytes: {type: integer}
         memoryBytes: {type: integer}
+    Caption:
+      description: "The name of a node."
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+        key: {type: string, description: "Only if another node of the review or page has a caption that looks the same"}
     Cell:
       description: "One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat."
       type: object
@@ -2033,7 +2093,8 @@ components:
         to: {}
         before: {type: object}
         data: {type: object}
-        entity: {$ref: "#/components/schemas/ChangedEntity", description: "Only in an open graph"}
+        entity: {$ref: "#/components/schemas/ChangedEntity", description: "Only for a node of an open graph"}
+        view: {$ref: "#/components/schemas/ChangeView", description: "Not in the feed"}
     ChangeBranch:
       description: "A request to change a branch."
       type: object
@@ -2052,6 +2113,28 @@ components:
         file: {type: string, description: "The file name in error messages"}
         after: {type: string, description: "For a plan, `next` of the previous page"}
       additionalProperties: false
+    ChangeGroup:
+      description: "A created or deleted node with its relationships, the same change of many rows, or any other row alone."
+      type: object
+      required: [id, op, rows, many, samples, text]
+      properties:
+        id: {type: string}
+        op: {type: string, enum: [insert, update, delete]}
+        rows: {type: integer, description: "The number of all its rows"}
+        many: {type: boolean, description: "Whether it has the same change of many rows"}
+        title: {type: string, description: "What it does; absent for one row"}
+        samples: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Its first rows, whose `before` and `data` lack the vectors"}
+        text: {type: string, description: "The title and the samples, on several lines"}
+    ChangeGroupPage:
+      description: "A page of the groups of a review, deletions first. Every row of the merge is in exactly one."
+      type: object
+      required: [fromCommit, intoCommit, summary, groups]
+      properties:
+        fromCommit: {type: string}
+        intoCommit: {type: string}
+        summary: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The changes of the whole review by label"}
+        groups: {type: array, items: {$ref: "#/components/schemas/ChangeGroup"}}
+        next: {type: string}
     ChangeLeader:
       description: "A request to change the leader."
       type: object
@@ -2077,6 +2160,14 @@ components:
       properties:
         days: {type: integer, minimum: 1, maximum: 3650}
       additionalProperties: false
+    ChangeRules:
+      description: "Changes of the rules. An entry replaces the one of its name, null removes that, and others stay."
+      type: object
+      properties:
+        merges: {type: object, additionalProperties: {$ref: "#/components/schemas/MergeRule"}}
+        lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}}
+        captions: {type: object, additionalProperties: {type: string}}
+      additionalProperties: false
     ChangeSchema:
       description: "A request to change a schema."
       type: object
@@ -2095,14 +2186,34 @@ components:
       properties:
         action: {type: string, enum: [touch, pause, resume, skip, rebuild, migrate]}
       additionalProperties: false
-    ChangedEntity:
-      description: "A changed node or relationship of an open graph."
+    ChangeView:
+      description: "A changed row as people and models read it. In all of its texts, backslashes and characters that are invisible or control a display are escaped."
       type: object
-      required: [caption]
+      required: [id, label, nodes, fields, subject, details]
       properties:
-        caption: {type: string, examples: ["Person {name: \"Ada\"}"], description: "Names it for people. That of a relationship names its ends, as far as they are known."}
+        id: {type: string, description: "Names the row within a review"}
+        label: {type: string, description: "The labels, joined by colons, or the relationship type"}
+        nodes: {type: array, items: {$ref: "#/components/schemas/Caption"}, description: "The node, or the source and the target of a relationship"}
+        fields: {type: array, items: {$ref: "#/components/schemas/ChangedField"}, description: "The changed properties: texts first, identifiers and times last"}
+        subject: {type: string, description: "The label and the captions as text"}
+        details: {type: string, description: "The fields on one line. Long values are cut, and those that say little about a new or deleted row are only counted."}
+    ChangedEntity:
+      description: "A changed node of an open graph."
+      type: object
+      properties:
         labelsBefore: {type: array, items: {type: string}, description: "Of a node that existed"}
         labels: {type: array, items: {type: string}, description: "Of a node that exists afterwards"}
+    ChangedField:
+      description: "A property before and after the change; absent where the row has none."
+      type: object
+      required: [name, kind]
+      properties:
+        name: {type: string}
+        kind: {type: string, enum: [row, text, value, vector, identifier], description: "`row` stands for the labels, or for what the id was derived from"}
+        before: {type: string}
+        after: {type: string}
+        words: {type: array, items: {$ref: "#/components/schemas/Span"}, description: "The difference of two texts"}
+        similarity: {type: number, description: "The cosine of two vectors"}
     ChangedRow:
       description: "A row with the same key and other values in both results."
       type: object
@@ -2272,6 +2383,7 @@ components:
       properties:
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$"}
         from: {type: string, description: "A view. Default: `main`."}
+        lifetime: {$ref: "#/components/schemas/Lifetime", description: "Default: that of its prefix in the rules of the graph, or none"}
       additionalProperties: false
     CreateCell:
       description: "A request to add a cell."
@@ -2591,6 +2703,14 @@ components:
         commit: {type: string}
         queries: {type: array, items: {$ref: "#/components/schemas/GraphQuery"}}
         next: {type: string}
+    GraphRules:
+      description: "The rules of a graph."
+      type: object
+      required: [merges, lifetimes, captions]
+      properties:
+        merges: {type: object, additionalProperties: {$ref: "#/components/schemas/MergeRule"}, description: "By the name of the protected branch"}
+        lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "By a prefix of names, for branches that have none of their own. The longest one applies."}
+        captions: {type: object, additionalProperties: {type: string}, description: "By label: the property that names its nodes"}
     GraphStorage:
       description: "The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old."
       type: object
@@ -2716,6 +2836,43 @@ components:
       properties:
         keys: {type: array, items: {$ref: "#/components/schemas/AccessKey"}}
         next: {type: string}
+    LeaveOut:
+      description: "A request to leave rows out of a review."
+      type: object
+      required: [ids, ifFrom]
+      properties:
+        ids: {type: array, items: {type: string}, minItems: 1, maxItems: 1000, description: "Of rows or groups"}
+        ifFrom: {type: string, description: "The head of the merged branch that you have seen"}
+        reason: {type: string, maxLength: 2000, description: "For the author"}
+        withDependents: {type: boolean, default: false, description: "Whether other rows may go that depend on these"}
+      additionalProperties: false
+    LeaveOutResult:
+      description: "The result of a request to leave rows out."
+      type: object
+      required: [rows, dependents, changes]
+      properties:
+        commit: {type: string, description: "The new head of the merged branch; absent if there are dependents that were not allowed to go"}
+        rows: {type: integer, description: "With the dependents"}
+        dependents: {type: integer}
+        changes: {type: array, items: {type: string}, description: "The first 100 dependents, a line each"}
+    LeftOut:
+      description: "Rows that a reviewer has returned to the merge base."
+      type: object
+      required: [actor, at, commit, reason, rows, changes]
+      properties:
+        actor: {type: string}
+        at: {type: string, format: date-time}
+        commit: {type: string, description: "On the merged branch"}
+        reason: {type: string}
+        rows: {type: integer}
+        changes: {type: array, items: {type: string}, description: "The first 100, a line each; none after an erasure in the graph"}
+    Lifetime:
+      description: "When a branch is deleted."
+      type: object
+      properties:
+        ttlSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "After its last commit, unless it is protected, or has an open review, a release, an operation or a fork"}
+        deleteOnMerge: {type: boolean, default: false, description: "By its merge, unless it has got another commit"}
+      additionalProperties: false
     LoadForm:
       description: "The fields of a form for `LOAD`."
       type: object
@@ -2829,6 +2986,17 @@ components:
         ifDecisions: {type: string, description: "The merge is refused if the decisions have another digest. Required if someone else has made one of them."}
         message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
         reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
+      additionalProperties: false
+    MergeRule:
+      description: "Which reviews are merged when they are opened. They must also pass all checks, have no conflict, and change neither schema nor stored queries."
+      type: object
+      required: [rows]
+      properties:
+        rows: {type: integer, minimum: 1, maximum: 10000, description: "The maximum number of changed rows in a review"}
+        deletions: {type: integer, minimum: 0, maximum: 10000, description: "The maximum number of deleted rows in a review. Default: 0."}
+        rowsPerHour: {type: integer, minimum: 1, maximum: 100000000, description: "Of all reviews that the rule merges. Default: 100 times `rows`."}
+        deletionsPerHour: {type: integer, minimum: 0, maximum: 100000000, description: "Default: 100 times `deletions`"}
+        labels: {type: array, items: {type: string}, minItems: 1, maxItems: 100, description: "All that a changed node may have before and after, and the relationship types. Default: any."}
       additionalProperties: false
     MoveGraph:
       description: "A request to move a graph with its subgraphs."
@@ -3430,6 +3598,8 @@ components:
         endedAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it was closed without a merge"}
         merged: {type: string, description: "The commit of the merge"}
+        leftOut: {type: array, items: {$ref: "#/components/schemas/LeftOut"}, description: "What reviewers have taken out of the branch; absent in lists"}
+        notAutomatic: {type: string, description: "Why the rule of `into` has not merged it"}
     ReviewConflict:
       description: "A conflict, and the decision that applies to its present values."
       type: object
@@ -3605,7 +3775,7 @@ components:
     Schema:
       description: "A graph's schema at a commit."
       type: object
-      required: [graph, branch, commit, version, text, open, searchable, nodes, edges]
+      required: [graph, branch, commit, version, text, open, searchable, captions, nodes, edges]
       properties:
         graph: {type: string}
         branch: {type: string}
@@ -3614,6 +3784,7 @@ components:
         text: {type: string, description: "In the schema language"}
         open: {type: boolean, description: "Whether the graph takes any labels and properties. Then `nodes` and `edges` are what its entities look like, if `counts` was requested: each label, and each relationship type between two first labels."}
         searchable: {type: boolean, description: "Whether it has a full-text index or vectors, which a search needs"}
+        captions: {type: object, additionalProperties: {type: string}, description: "By label, the property that the rules of the graph give as the name of its nodes"}
         nodes: {type: array, items: {$ref: "#/components/schemas/NodeType"}}
         edges: {type: array, items: {$ref: "#/components/schemas/EdgeType"}}
         counts: {type: object, additionalProperties: {type: integer}, description: "The number of nodes or edges by type"}
@@ -3816,6 +3987,13 @@ components:
         mapping: {type: array, items: {type: object}, description: "In the place of `tables`: that of a plan, edited"}
         tenant: {$ref: "#/components/schemas/SourceTenant"}
       additionalProperties: false
+    Span:
+      description: "A part of a word diff."
+      type: object
+      required: [op, text]
+      properties:
+        op: {type: string, enum: [keep, insert, delete]}
+        text: {type: string}
     StartExport:
       description: "An export that the node writes."
       type: object

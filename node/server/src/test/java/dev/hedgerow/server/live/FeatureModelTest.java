@@ -93,6 +93,9 @@ final class FeatureModelTest {
                                     this::review,
                                     this::review,
                                     this::pick,
+                                    this::trim,
+                                    this::mergeAutomatically,
+                                    this::expire,
                                     () -> promote(mention()),
                                     this::follow,
                                     () -> tag(mention()),
@@ -126,6 +129,16 @@ final class FeatureModelTest {
                                 ? Map.of("name", "shop")
                                 : Map.of("name", "shop", "schema", SCHEMA)));
         run("main", "CREATE CONSTRAINT IF NOT EXISTS FOR (p:P) REQUIRE p.mail IS UNIQUE");
+        protect(true);
+        ok(
+                post(
+                        "/rules",
+                        Map.of(
+                                "merges",
+                                Map.of("main", Map.of("rows", 9)),
+                                "lifetimes",
+                                Map.of("old/", Map.of("ttlSeconds", 1)))));
+        protect(false);
         ok(
                 server.ask(
                         server.token(),
@@ -216,6 +229,83 @@ final class FeatureModelTest {
             changed.forEach(k -> main.compute(k, (_, _) -> theirs.get(k)));
         }
         ok(server.delete(SHOP + "/branches/" + branch));
+    }
+
+    /** One of two new people is left out. The review quotes them, so an erasure has to reach it. */
+    private void trim() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch, "lifetime", Map.of("deleteOnMerge", true))));
+        write(branch, new TreeMap<>());
+        String review = "/reviews/" + ok(post("/reviews", Map.of("from", branch))).text("id");
+        String first =
+                ok(server.get(SHOP + review + "/groups")).json().at("/groups/0/id").asString();
+        var added = new TreeMap<String, Person>();
+        String seen = write(branch, added);
+        String rest =
+                ok(post(
+                                review + "/leave-out",
+                                Map.of("ids", List.of(first), "ifFrom", seen, "reason", mention())))
+                        .text("commit");
+        ok(post(review + "/merge", Map.of("ifFrom", rest)));
+        main.putAll(added);
+        assertThat(branches()).doesNotContain('"' + branch + '"');
+    }
+
+    private String branches() {
+        return ok(server.get(SHOP + "/branches?limit=1000")).body();
+    }
+
+    /** The rule was set at the beginning, and takes no deletion. */
+    private void mergeAutomatically() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var theirs = new TreeMap<>(main);
+        write(branch, theirs);
+        protect(true);
+        boolean isMerged =
+                ok(post("/reviews", Map.of("from", branch, "title", mention())))
+                        .text("state")
+                        .equals("merged");
+        protect(false);
+        assertThat(isMerged).isEqualTo(theirs.size() >= main.size());
+        if (isMerged) {
+            main.putAll(theirs);
+        }
+    }
+
+    private void protect(boolean is) {
+        ok(server.ask(server.token(), "PUT", SHOP + "/branches/main", Map.of("protected", is)));
+    }
+
+    /** A branch expires with its commit, except while the graph hibernates. */
+    private void expire() {
+        String branch = "old/" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        ok(
+                post(
+                        "/query",
+                        Map.of(
+                                "at",
+                                branch,
+                                "cypher",
+                                "CREATE (:P {k: 'x', mail: 'x', name: 'x', v: 1})")));
+        boolean sleeps = random.nextInt(3) == 0;
+        if (sleeps) {
+            hibernate();
+        }
+        story.add("expire");
+        var request =
+                Map.of("tasks", List.of(Map.of("action", "expire-branches", "graph", "shop")));
+        do {
+            server.ended(
+                    ok(server.post("/v1/operations", request))
+                            .json()
+                            .at("/operations/0/id")
+                            .asString());
+            assertThat(ok(server.get(SHOP)).json().get("hibernated").asBoolean()).isEqualTo(sleeps);
+            sleeps = false;
+        } while (branches().contains('"' + branch + '"'));
+        assertThat(ok(server.get(SHOP + "/schedules")).body()).contains("expire-branches");
     }
 
     /** Picks a commit of another branch, and perhaps reverts that. */

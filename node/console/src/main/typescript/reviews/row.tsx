@@ -1,0 +1,216 @@
+/** One changed row, as the node presents it. */
+import { useState } from "react";
+import { ArrowRight, CircleMinus } from "lucide-react";
+import type { Caption, Change, ChangedField, Json, Schema } from "../base/api";
+import { Button, Failure, Link, TypeName } from "../base/parts";
+import { hue, keyText } from "../base/values";
+import { isSingleKey } from "../overlays";
+import { AllValues } from "../query/vector";
+import { EditableValue } from "./edit";
+import { isTypable } from "./input";
+
+const SIGNS = {
+    insert: { sign: "+", tone: "added", word: "new" },
+    update: { sign: "~", tone: "changed", word: "changed" },
+    delete: { sign: "−", tone: "removed", word: "deleted" },
+};
+
+/** Characters of a value that are shown at once. */
+const SHOWN = 500;
+
+export interface RowOptions {
+    graph: string;
+    from: string;
+    schema: Schema;
+    mayWrite: boolean;
+    onCommitted: () => void;
+    /** Reads a row with its vectors, if the rows come without them. */
+    whole?: (change: Change) => Promise<Change>;
+    /** Asks to leave a row or a group out. */
+    leaveOut?: ((id: string, what: string) => void) | undefined;
+    draw?: ((change: Change) => void) | undefined;
+}
+
+export function Sign({ op }: { op: Change["op"] }) {
+    const { sign, tone, word } = SIGNS[op];
+    return (
+        <span className={`sign ${tone}`} role="img" aria-label={word}>
+            {sign}
+        </span>
+    );
+}
+
+export const LeaveOutButton = ({ what, onClick }: { what: string; onClick: () => void }) => (
+    <Button small className="leave-out" aria-label={`Leave out ${what}`} onClick={onClick}>
+        <CircleMinus /> Leave out
+    </Button>
+);
+
+const Name = ({ of }: { of: Caption }) => (
+    <>
+        <bdi>{of.text}</bdi> {of.key && <code className="chip warn">{of.key}</code>}
+    </>
+);
+
+function Value({ kind, text }: { kind: ChangedField["kind"]; text: string }) {
+    const [isWhole, setWhole] = useState(false);
+    const isCut = !isWhole && text.length > SHOWN;
+    const shown = isCut ? `${text.slice(0, SHOWN)}… ` : text;
+    return (
+        <>
+            {kind === "text" ? <bdi>{shown || "“”"}</bdi> : <code>{shown}</code>}
+            {isCut && (
+                <Button small onClick={() => setWhole(true)}>
+                    Show all
+                </Button>
+            )}
+        </>
+    );
+}
+
+function Vector({ change, field, whole }: { change: Change; field: ChangedField; whole: RowOptions["whole"] }) {
+    const [values, setValues] = useState<Json | undefined>();
+    const [error, setError] = useState<Error | null>(null);
+    const open = ({ before, data }: Change) => {
+        const [old, now] = [before?.[field.name] ?? null, data?.[field.name] ?? null];
+        // a name with escapes is not that of the property
+        setValues(old && now ? { before: old, after: now } : (old ?? now ?? data ?? before));
+    };
+    const changed = field.before && field.similarity === undefined && change.op === "update";
+    return (
+        <>
+            <button
+                type="button"
+                className="vector"
+                title="Show all values"
+                onClick={() => void (whole?.(change) ?? Promise.resolve(change)).then(open, setError)}
+            >
+                {changed ? `${field.before} → ${field.after ?? "null"}` : (field.after ?? field.before)}
+            </button>
+            {field.similarity !== undefined && <span className="muted"> similarity {field.similarity.toFixed(2)}</span>}
+            {values !== undefined && <AllValues value={values} onClose={() => setValues(undefined)} />}
+            {error && <Failure error={error} />}
+        </>
+    );
+}
+
+function Field({ change, field, options }: { change: Change; field: ChangedField; options: RowOptions }) {
+    const { name, kind, before, after, words } = field;
+    const { graph, from, schema, mayWrite, onCommitted } = options;
+    if (kind === "vector") {
+        return <Vector change={change} field={field} whole={options.whole} />;
+    }
+    if (change.op !== "update") {
+        return <Value kind={kind} text={after ?? before!} />;
+    }
+    const isEditable =
+        mayWrite &&
+        kind !== "row" &&
+        (Object.hasOwn(change.data!, name) || Object.hasOwn(change.before!, name)) &&
+        (!schema.open || isTypable(change.data?.[name] ?? null));
+    const now = <Value kind={after === undefined ? "value" : kind} text={after ?? "null"} />;
+    const isShort = !words && (after?.length ?? 0) <= SHOWN;
+    return (
+        <>
+            {words?.map(({ op, text }, index) => {
+                const Part = op === "keep" ? "span" : op === "insert" ? "ins" : "del";
+                return (
+                    <Part key={index}>
+                        <Value kind={kind} text={text} />
+                    </Part>
+                );
+            })}
+            {!words && (
+                <span className="faint">
+                    <Value kind={before === undefined ? "value" : kind} text={before ?? "null"} /> →{" "}
+                </span>
+            )}
+            {!words && !(isEditable && isShort) && now}
+            {isEditable && (
+                <EditableValue {...{ graph, schema, change, onCommitted }} branch={from} property={name}>
+                    {isShort && now}
+                </EditableValue>
+            )}
+        </>
+    );
+}
+
+/**
+ * @param group that begins with this row, and is left out with it
+ */
+export function ChangeRow({
+    change,
+    options,
+    group,
+}: {
+    change: Change;
+    options: RowOptions;
+    group?: { id: string; title: string } | undefined;
+}) {
+    const { graph, from, schema, leaveOut, draw } = options;
+    const { id, label, nodes, fields, subject } = change.view!;
+    const [first, second] = [nodes[0]!, nodes[1]];
+    const isUpdate = change.op === "update";
+    const shown = fields.filter((each) => isUpdate || second || (each.after ?? each.before) !== first.text);
+    const isMinor = ({ kind, before, after }: ChangedField) =>
+        !isUpdate && (kind !== "text" || (after ?? before)!.length < 24);
+    const ends = second && (
+        <>
+            <Name of={first} /> <ArrowRight aria-label="to" /> <Name of={second} />
+        </>
+    );
+    const at = change.op === "delete" ? "main" : from;
+    return (
+        <div
+            className="change-row"
+            onKeyDown={(event) => {
+                const act = {
+                    g: draw && (() => draw(change)),
+                    x: leaveOut && (() => leaveOut(group?.id ?? id, subject)),
+                };
+                const pressed = event.key === "g" || event.key === "x" ? act[event.key] : undefined;
+                if (pressed && isSingleKey(event.nativeEvent)) {
+                    event.stopPropagation();
+                    event.preventDefault();
+                    pressed();
+                }
+            }}
+        >
+            <Sign op={change.op} />
+            <div className="change-head">
+                {!ends ? (
+                    <Link
+                        data-row
+                        to={{ view: "node", graph, type: change.type!, key: keyText(change.key ?? null), at }}
+                    >
+                        <TypeName hue={hue(schema, change.type!)}>
+                            <span>
+                                <Name of={first} />
+                            </span>
+                        </TypeName>
+                    </Link>
+                ) : draw ? (
+                    <button type="button" data-row title="Draw this relationship" onClick={() => draw(change)}>
+                        {ends}
+                    </button>
+                ) : (
+                    <span>{ends}</span>
+                )}
+                <span className="muted">
+                    <bdi>{label}</bdi> {group?.title}
+                </span>
+            </div>
+            {leaveOut && <LeaveOutButton what={subject} onClick={() => leaveOut(group?.id ?? id, subject)} />}
+            <dl className="fields">
+                {[...shown.filter((each) => !isMinor(each)), ...shown.filter(isMinor)].map((field) => (
+                    <div key={`${field.kind} ${field.name}`} className={isMinor(field) ? "minor" : undefined}>
+                        <dt>{field.kind === "row" ? <i>{field.name}</i> : <bdi>{field.name}</bdi>}</dt>
+                        <dd>
+                            <Field change={change} field={field} options={options} />
+                        </dd>
+                    </div>
+                ))}
+            </dl>
+        </div>
+    );
+}
