@@ -20,7 +20,7 @@ const remember = (customer, title, text) =>
     `CALL hedgerow.embed("${text}") YIELD vector MERGE (c:Customer {name: "${customer}"}) MERGE (n:Fact {title: "${title}"})
     ON CREATE SET n.uuid = randomUUID(), n.created_at = datetime() SET n.text = "${text}", n.embedding = vector MERGE (n)-[:ABOUT]->(c)`;
 const CALLS = [
-    remember("Ada Byron", "Ada's invoices", "Ada wants her invoices as PDF by e-mail, on the first of the month."),
+    remember("Ada Byron", "Ada's invoices", "Ada wants her invoices as PDF by e-mail, at the end of the month."),
     remember(
         "Katherine Johnson",
         "Katherine's refund",

@@ -40,7 +40,7 @@ class ChangeGroups:
     next: str | None = None
 
     def __repr__(self) -> str:
-        lines = [counts_text(self.summary), *(each.text for each in self.groups)]
+        lines = [counts_text(self.summary), *(f"{each.id}  {each.text}" for each in self.groups)]
         return "\n".join([*lines, "…"] if self.next else lines)
 
     def _repr_html_(self) -> str:

@@ -44,7 +44,7 @@ def lifetime_json(ttl: timedelta | None, delete_on_merge: bool) -> dict[str, Any
     if ttl is None and not delete_on_merge:
         return None
     seconds = None if ttl is None else int(ttl.total_seconds())
-    return {"ttlSeconds": seconds, "deleteOnMerge": delete_on_merge}
+    return {"ttlSeconds": seconds, "deleteOnMerge": delete_on_merge or None}
 
 
 class Rules:

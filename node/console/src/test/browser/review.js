@@ -258,7 +258,7 @@ await step("a reviewer leaves a group out by keyboard", async () => {
     await page.getByRole("link", { name: "bad", exact: true }).press("x");
     await page.keyboard.type("Not true");
     await page.keyboard.press("Enter");
-    await page.getByRole("alert").getByText(`"<b>good</b>" KNOWS "bad"`).waitFor();
+    await page.getByRole("alert").getByText(`"<b>good</b>" -KNOWS-> B "bad"`).waitFor();
     await page.keyboard.press("Enter");
     await page.locator(".left-out", { hasText: "Not true" }).waitFor();
     await page.getByRole("button", { name: "Merge 27 changes" }).waitFor();

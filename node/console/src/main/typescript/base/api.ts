@@ -110,6 +110,8 @@ export interface Capacity {
 
 /** The name of a node. */
 export interface Caption {
+    /** As that of a row */
+    label: string;
     text: string;
     /** Only if another node of the review or page has a caption that looks the same */
     key?: string;
@@ -465,6 +467,8 @@ export interface ConflictChoice {
 export interface ConflictSide {
     /** The value, or all properties of a row; null if there is none */
     value: Json;
+    /** The same in short, as a word diff against the base if it can */
+    text: string;
     commit?: string;
     actor?: string;
     at?: string;
@@ -847,7 +851,7 @@ export interface GraphQueryPage {
 export interface GraphRules {
     /** By the name of the protected branch */
     merges: Record<string, MergeRule>;
-    /** By a prefix of names, for branches that have none of their own. The longest one applies. */
+    /** By a prefix of names, for branches that do not set it themselves. The longest one applies. */
     lifetimes: Record<string, Lifetime>;
     /** By label: the property that names its nodes */
     captions: Record<string, string>;

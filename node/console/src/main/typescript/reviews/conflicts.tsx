@@ -7,6 +7,7 @@ import { plural } from "../base/format";
 import { Button, Failure, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { caption, hue, text } from "../base/values";
+import { brief } from "../query/vector";
 import { isSingleKey } from "../overlays";
 import { type Take, decide } from "./data";
 import { isTypable, parsed, parsedLike } from "./input";
@@ -25,7 +26,7 @@ function entity(conflict: Conflict): [string, string] {
 /** The value of a side. For a whole row it is the row, or that it was deleted. */
 function shown(conflict: Conflict, value: Json): ReactNode {
     if (conflict.property) {
-        return value === null ? <span className="null">null</span> : text(value);
+        return value === null ? <span className="null">null</span> : brief(value);
     }
     if (value === null) {
         return conflict.base.value === null ? "did not exist" : "deleted";
@@ -45,7 +46,7 @@ function shown(conflict: Conflict, value: Json): ReactNode {
             {names.slice(0, listed).map((name) => (
                 <span key={name} className={changed.includes(name) ? "changed" : "muted"}>
                     <code>{name}</code>
-                    <span className="ellipsis">{text(row[name])}</span>
+                    <span className="ellipsis">{brief(row[name])}</span>
                 </span>
             ))}
             {names.length > listed && <span className="faint">{names.length - listed} more</span>}
@@ -54,7 +55,7 @@ function shown(conflict: Conflict, value: Json): ReactNode {
 }
 
 const outcome = (conflict: Conflict, value: Json | undefined): string =>
-    conflict.property ? text(value) : value === null ? "the row is deleted" : "the row is kept";
+    conflict.property ? brief(value) : value === null ? "the row is deleted" : "the row is kept";
 
 function SideButton({
     conflict,

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from "react";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import type { ChangeGroupPage, Comparison, Diff, Json, Review, ReviewConflict } from "../base/api";
-import { after, get, graphPath } from "../base/data";
+import { after, get, graphPath, useGraphQueries } from "../base/data";
 import { refreshMs } from "../base/live";
 import { Problem, lineGroups, request, send } from "../base/request";
 
@@ -56,12 +56,14 @@ export interface Seen {
     decisions: string;
 }
 
+const pinned = ({ intoCommit }: Seen): string => intoCommit && `&intoCommit=${intoCommit}`;
+
 export const useGroups = (seen: Seen, label: string) =>
     useInfiniteQuery({
         queryKey: ["changes", seen.graph, seen.review, seen, label],
         queryFn: ({ signal, pageParam }) =>
             get<ChangeGroupPage>(
-                `${reviewPath(seen.graph, seen.review)}/groups?limit=${CHANGES}&intoCommit=${seen.intoCommit}` +
+                `${reviewPath(seen.graph, seen.review)}/groups?limit=${CHANGES}${pinned(seen)}` +
                     (label && `&label=${encodeURIComponent(label)}`) +
                     after(pageParam),
                 signal,
@@ -71,7 +73,7 @@ export const useGroups = (seen: Seen, label: string) =>
     });
 
 export const changesPath = (seen: Seen, group: string): string =>
-    `${reviewPath(seen.graph, seen.review)}/changes?limit=${CHANGES}&intoCommit=${seen.intoCommit}&group=${group}`;
+    `${reviewPath(seen.graph, seen.review)}/changes?limit=${CHANGES}${pinned(seen)}&group=${group}`;
 
 export const useGroupRows = (seen: Seen, group: string, enabled: boolean) =>
     useInfiniteQuery({
@@ -91,11 +93,20 @@ export interface Comparisons {
 }
 
 /** Runs the checks and watched queries on the result of the merge. Each is shown when it is known. */
-export function useComparisons(graph: string, id: string, version: string): Comparisons {
+export function useComparisons(graph: string, { id, into }: Review, version: string): Comparisons {
+    // without a query, the merge need not be computed in memory
+    const saved = useGraphQueries(graph, into === "main");
+    const isNeeded =
+        into !== "main" ||
+        (saved.data?.queries.some(({ kind }) => kind === "check" || kind === "watched") ?? saved.isError);
     const [state, setState] = useState<Comparisons>({ done: [], running: true });
     const shown = useRef(state);
     shown.current = state;
     useEffect(() => {
+        if (!isNeeded) {
+            setState({ done: [], running: saved.isPending });
+            return;
+        }
         const control = new AbortController();
         const next: Comparison[] = [];
         // the earlier results stay until the new ones are complete
@@ -125,7 +136,7 @@ export function useComparisons(graph: string, id: string, version: string): Comp
         setState((before) => ({ done: before.done, running: true }));
         read().catch((error: Error) => control.signal.aborted || show(false, error));
         return () => control.abort();
-    }, [graph, id, version]);
+    }, [graph, id, version, isNeeded, saved.isPending]);
     return state;
 }
 

@@ -52,6 +52,12 @@ const Name = ({ of }: { of: Caption }) => (
     </>
 );
 
+const End = ({ of }: { of: Caption }) => (
+    <>
+        <bdi className="end-label">{of.label}</bdi> <Name of={of} />
+    </>
+);
+
 function Value({ kind, text }: { kind: ChangedField["kind"]; text: string }) {
     const [isWhole, setWhole] = useState(false);
     const isCut = !isWhole && text.length > SHOWN;
@@ -151,12 +157,28 @@ export function ChangeRow({
     const { id, label, nodes, fields, subject } = change.view!;
     const [first, second] = [nodes[0]!, nodes[1]];
     const isUpdate = change.op === "update";
-    const shown = fields.filter((each) => isUpdate || second || (each.after ?? each.before) !== first.text);
+    const naming = isUpdate || second ? undefined : fields.find((each) => (each.after ?? each.before) === first.text);
+    const shown = fields.filter((each) => each !== naming);
     const isMinor = ({ kind, before, after }: ChangedField) =>
         !isUpdate && (kind !== "text" || (after ?? before)!.length < 24);
+    const isFolded = ({ kind }: ChangedField) => !isUpdate && kind === "identifier";
+    const folded = shown.filter(isFolded);
+    const list = (some: ChangedField[]) =>
+        some.length > 0 && (
+            <dl className="fields">
+                {some.map((field) => (
+                    <div key={`${field.kind} ${field.name}`} className={isMinor(field) ? "minor" : undefined}>
+                        <dt>{field.kind === "row" ? <i>{field.name}</i> : <bdi>{field.name}</bdi>}</dt>
+                        <dd>
+                            <Field change={change} field={field} options={options} />
+                        </dd>
+                    </div>
+                ))}
+            </dl>
+        );
     const ends = second && (
         <>
-            <Name of={first} /> <ArrowRight aria-label="to" /> <Name of={second} />
+            <End of={first} /> <ArrowRight aria-label="to" /> <End of={second} />
         </>
     );
     const at = change.op === "delete" ? "main" : from;
@@ -201,16 +223,13 @@ export function ChangeRow({
                 </span>
             </div>
             {leaveOut && <LeaveOutButton what={subject} onClick={() => leaveOut(group?.id ?? id, subject)} />}
-            <dl className="fields">
-                {[...shown.filter((each) => !isMinor(each)), ...shown.filter(isMinor)].map((field) => (
-                    <div key={`${field.kind} ${field.name}`} className={isMinor(field) ? "minor" : undefined}>
-                        <dt>{field.kind === "row" ? <i>{field.name}</i> : <bdi>{field.name}</bdi>}</dt>
-                        <dd>
-                            <Field change={change} field={field} options={options} />
-                        </dd>
-                    </div>
-                ))}
-            </dl>
+            {list(shown.filter((each) => !isFolded(each)))}
+            {folded.length > 0 && (
+                <details>
+                    <summary>{folded.map((each) => each.name).join(", ")}</summary>
+                    {list(folded)}
+                </details>
+            )}
         </div>
     );
 }

@@ -107,7 +107,7 @@ function OpenReview({
     const committed = seen.fromCommit !== effect.fromCommit || seen.intoCommit !== effect.intoCommit;
     const moved = committed || (pending === 0 && seen.decisions !== effect.decisions);
     const version = `${seen.fromCommit} ${seen.intoCommit} ${seen.decisions}`;
-    const comparisons = useComparisons(graph, review.id, version);
+    const comparisons = useComparisons(graph, review, version);
     const conflicts = useConflicts(graph, review.id, version);
     const state = { graph, review: review.id, ...shown(seen) };
     const changes = useGroups(state, type);
@@ -227,6 +227,32 @@ function OpenReview({
     );
 }
 
+/** What the merge of a review has changed. */
+function MergedChanges({ graph, review, schema }: { graph: string; review: Review; schema: Schema }) {
+    const [type, setType] = useState("");
+    const seen = { graph, review: review.id, fromCommit: review.merged!, intoCommit: "", decisions: "" };
+    const changes = useGroups(seen, type);
+    const groups = changes.data?.pages.flatMap((page) => page.groups) ?? [];
+    return (
+        <Loaded of={changes}>
+            {({ pages }) => (
+                <ChangeSection
+                    {...{ graph, schema, type, setType }}
+                    from={review.merged!}
+                    mayWrite={false}
+                    onCommitted={() => undefined}
+                    counts={pages[0]!.summary}
+                    changes={[]}
+                    list={(options) => (
+                        <Groups {...{ groups, seen, options }} author={review.author} mayMerge={false} />
+                    )}
+                    more={more(changes, "More changes")}
+                />
+            )}
+        </Loaded>
+    );
+}
+
 /** The commits and decisions that the reviewer has seen: the merge is refused if there are others. */
 const shown = ({ fromCommit, intoCommit, decisions }: ReviewEffect) => ({ fromCommit, intoCommit, decisions });
 
@@ -284,6 +310,9 @@ export default function ReviewView({ graph, id }: { graph: string; id: string })
                         <div className="review-body">
                             <div className="review-main">
                                 <Heading review={found} />
+                                {found.merged && schema && (
+                                    <MergedChanges graph={graph} review={found} schema={schema} />
+                                )}
                                 <LeftOutSection review={found} />
                             </div>
                             <aside aria-label="Merge">

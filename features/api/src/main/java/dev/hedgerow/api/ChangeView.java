@@ -41,9 +41,10 @@ public record ChangeView(
     /**
      * The name of a node.
      *
+     * @param label as that of a row
      * @param key only if another node of the review or page has a caption that looks the same
      */
-    public record Caption(String text, Optional<String> key) {}
+    public record Caption(String label, String text, Optional<String> key) {}
 
     /**
      * A property before and after the change; absent where the row has none.

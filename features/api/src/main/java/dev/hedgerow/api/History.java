@@ -225,10 +225,12 @@ public final class History {
      * is known, also if a merge brought it to the branch.
      *
      * @param value the value, or all properties of a row; null if there is none
+     * @param text the same in short, as a word diff against the base if it can
      */
     @SchemaName("ConflictSide")
     public record Side(
             @JsonInclude @Nullable Object value,
+            String text,
             Optional<String> commit,
             Optional<String> actor,
             Optional<Instant> at,

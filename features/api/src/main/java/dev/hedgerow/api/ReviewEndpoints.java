@@ -62,7 +62,10 @@ public interface ReviewEndpoints {
             Optional<String> intoCommit,
             RowEndpoints.Selection selection) {}
 
-    /** The same changes for people: in groups, with a summary by label. */
+    /**
+     * The same changes for people: in groups, with a summary by label. A merged review has those of
+     * its commit.
+     */
     Endpoint<ListReviewGroupsRequest, ChangeView.Groups> LIST_REVIEW_GROUPS =
             Endpoint.get(
                     "/v1/graphs/{graph}/reviews/{review}/groups",

@@ -37,14 +37,14 @@ public final class Rules {
      */
     public record Lifetime(
             @Constraint(min = 1, max = 315_360_000) Optional<Integer> ttlSeconds,
-            @Constraint(byDefault = "false") Optional<Boolean> deleteOnMerge) {}
+            Optional<Boolean> deleteOnMerge) {}
 
     /**
      * The rules of a graph.
      *
      * @param merges by the name of the protected branch
-     * @param lifetimes by a prefix of names, for branches that have none of their own. The longest
-     *     one applies.
+     * @param lifetimes by a prefix of names, for branches that do not set it themselves. The
+     *     longest one applies.
      * @param captions by label: the property that names its nodes
      */
     public record GraphRules(

@@ -37,6 +37,8 @@ public final class Captions {
 
     private final Map<String, String> properties;
     private final Map<NodeKey, String> texts = new HashMap<>();
+    private final Map<NodeKey, String> labels = new HashMap<>();
+    private final Map<String, String> shared = new HashMap<>();
     private final Set<NodeKey> ends = new HashSet<>();
     private final Set<NodeKey> ambiguous = new HashSet<>();
 
@@ -101,34 +103,35 @@ public final class Captions {
     }
 
     /**
-     * The property that names a node: the configured one, a usual one, a unique one, or any short
+     * The property that names a node: the configured one, a usual one, a unique one, or its main
      * text.
      */
-    Optional<String> property(ChangedRow.State node) {
+    private Optional<String> property(ChangedRow.State node) {
         Map<String, Object> values = node.properties();
-        Predicate<String> names =
+        Predicate<String> isSet =
                 name ->
                         values.get(name) instanceof Number
                                 || (values.get(name) instanceof String text && !text.isBlank());
+        Predicate<String> isReadable =
+                isSet.and(
+                        name -> !ValueTexts.isIdentifier(Objects.requireNonNull(values.get(name))));
         Comparator<String> byLength =
                 Comparator.comparingInt(name -> String.valueOf(values.get(name)).length());
-        return Stream.concat(
-                        node.labels().stream()
-                                .flatMap(label -> Stream.ofNullable(properties.get(label))),
-                        NAMING.stream())
-                .filter(names)
+        return node.labels().stream()
+                .flatMap(label -> Stream.ofNullable(properties.get(label)))
+                .filter(isSet)
                 .findFirst()
-                .or(() -> node.unique().stream().filter(names).min(byLength))
+                .or(() -> NAMING.stream().filter(isReadable).findFirst())
+                .or(() -> node.unique().stream().filter(isReadable).min(byLength))
                 .or(() ->
                         values.keySet().stream()
-                                .filter(name ->
-                                        values.get(name) instanceof String text
-                                                && !text.isBlank()
-                                                && !ValueTexts.isIdentifier(text))
-                                .min(byLength));
+                                .filter(name -> values.get(name) instanceof String)
+                                .filter(isReadable)
+                                .max(byLength));
     }
 
     private String text(NodeKey key, ChangedRow.State node) {
+        labels.put(key, shared.computeIfAbsent(node.label(), label -> label));
         return ValueTexts.cut(
                 property(node)
                         .map(name -> String.valueOf(node.properties().get(name)))
@@ -149,11 +152,14 @@ public final class Captions {
 
     ChangeView.Caption of(NodeKey node) {
         return new ChangeView.Caption(
+                labels.getOrDefault(node, ValueTexts.escaped(node.type())),
                 ValueTexts.escaped(text(node)),
                 Optional.of(node)
                         .filter(ambiguous::contains)
                         .map(_ ->
-                                (node.type().equals(OpenRow.NODE) ? "" : node.type())
+                                (node.type().equals(OpenRow.NODE)
+                                                ? ""
+                                                : ValueTexts.escaped(node.type()))
                                         + ValueTexts.of(node.key())));
     }
 }

@@ -5,6 +5,8 @@ import dev.hedgerow.api.ChangeView.Caption;
 import dev.hedgerow.api.ChangeView.Field;
 import dev.hedgerow.api.ChangeView.Span;
 import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Edge;
+import dev.hedgerow.graph.Node;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The one presentation of a changed row, which console, command line, MCP and Python show. */
-final class ChangeViews {
+public final class ChangeViews {
     private static final List<String> KINDS =
             List.of("row", "text", "value", "vector", "identifier");
 
@@ -46,12 +48,17 @@ final class ChangeViews {
                                         name,
                                         ChangedRow.value(row.before(), name),
                                         ChangedRow.value(row.after(), name))));
-        fields.sort(Comparator.comparing(field -> KINDS.indexOf(field.kind())));
+        fields.sort(
+                Comparator.comparing((Field field) -> KINDS.indexOf(field.kind()))
+                        .thenComparing(field ->
+                                field.kind().equals("text")
+                                        ? -field.after().or(field::before).orElseThrow().length()
+                                        : 0));
         List<Caption> nodes = row.nodes().stream().map(captions::of).toList();
         String subject =
                 nodes.size() == 1
-                        ? row.label() + " " + text(nodes.getFirst())
-                        : "%s %s %s"
+                        ? text(nodes.getFirst())
+                        : "%s -%s-> %s"
                                 .formatted(
                                         text(nodes.getFirst()), row.label(), text(nodes.getLast()));
         return new ChangeView(
@@ -108,24 +115,61 @@ final class ChangeViews {
                         : Optional.empty());
     }
 
+    /**
+     * One side of a conflict as short text: a word diff or a similarity against the base, if there
+     * is one.
+     */
+    public static String side(@Nullable Object base, @Nullable Object value) {
+        return switch (value) {
+            case null -> "null";
+            case Node node ->
+                    ValueTexts.cut(
+                            ValueTexts.of(
+                                    ChangedRow.State.of(node.type(), node.values()).properties()),
+                            VALUE_MAX);
+            case Edge edge ->
+                    ValueTexts.cut(
+                            ValueTexts.of(
+                                    ChangedRow.State.of(edge.type(), edge.values()).properties()),
+                            VALUE_MAX);
+            default -> {
+                Field field =
+                        field(
+                                "",
+                                base instanceof Node || base instanceof Edge ? null : base,
+                                value);
+                yield text(
+                        field,
+                        field.words().isPresent() || field.similarity().isPresent()
+                                ? Change.Kind.UPDATED
+                                : Change.Kind.INSERTED);
+            }
+        };
+    }
+
     private static String details(ChangedRow row, List<Caption> nodes, List<Field> fields) {
         Change.Kind kind = row.change().kind();
         // of a new or deleted row, what says little is only counted
-        List<Field> others =
-                fields.stream()
-                        .filter(field ->
-                                kind == Change.Kind.UPDATED
-                                        || nodes.size() > 1
-                                        || !field.after()
-                                                .or(field::before)
-                                                .equals(Optional.of(nodes.getFirst().text())))
-                        .toList();
+        var others = new ArrayList<>(fields);
+        if (kind != Change.Kind.UPDATED && nodes.size() == 1) {
+            fields.stream()
+                    .filter(field ->
+                            field.after()
+                                    .or(field::before)
+                                    .equals(Optional.of(nodes.getFirst().text())))
+                    .findFirst()
+                    .ifPresent(others::remove);
+        }
         List<String> parts =
                 others.stream()
                         .filter(field ->
                                 kind == Change.Kind.UPDATED
                                         || (!field.kind().equals("identifier")
-                                                && !field.after().equals(Optional.of(""))))
+                                                && !List.of("", "[]")
+                                                        .contains(
+                                                                field.after()
+                                                                        .or(field::before)
+                                                                        .orElseThrow())))
                         .limit(kind == Change.Kind.DELETED ? 1 : FIELDS_MAX)
                         .map(field -> ValueTexts.name(field.name()) + ": " + text(field, kind))
                         .collect(Collectors.toCollection(ArrayList::new));
@@ -136,7 +180,10 @@ final class ChangeViews {
     }
 
     private static String text(Caption caption) {
-        return ValueTexts.quoted(caption.text()) + caption.key().map(key -> " " + key).orElse("");
+        return caption.label()
+                + " "
+                + ValueTexts.quoted(caption.text())
+                + caption.key().map(key -> " " + key).orElse("");
     }
 
     private static String text(Field field, Change.Kind kind) {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ChangedRow(Change change, Optional<State> before, Optional<State> after) {
     private static final int ID_BYTES = 6;
+    private static final int ANCHOR = 10;
 
     /**
      * A node or a relationship.
@@ -141,6 +142,18 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 .toList();
     }
 
+    /**
+     * Whether a long text keeps neither its beginning nor its end, so that it is no edit among
+     * others.
+     */
+    private boolean isRewritten(String name) {
+        return value(before, name) instanceof String old
+                && value(after, name) instanceof String now
+                && old.length() > 4 * ANCHOR
+                && !now.startsWith(old.substring(0, ANCHOR))
+                && !now.endsWith(old.substring(old.length() - ANCHOR));
+    }
+
     /** What an update does, whichever row it changes, such as {@code seen_at set}. */
     public String effect() {
         var parts = new ArrayList<String>();
@@ -156,7 +169,9 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                                                 ? " removed"
                                                 : value(before, name) == null
                                                         ? " set"
-                                                        : " changed")));
+                                                        : isRewritten(name)
+                                                                ? " rewritten"
+                                                                : " changed")));
         return parts.isEmpty() ? "identity changed" : String.join(", ", parts);
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * 'caption' graph label           the property that names its nodes
- * 'lifetime' graph prefix         time to live in seconds or null, whether the merge deletes the branch
+ * 'lifetime' graph prefix         time to live in seconds or null, whether the merge deletes the branch or null
  * 'branch-lifetime' graph branch  the same for one branch
  * </pre>
  */
@@ -110,20 +110,26 @@ public final class GraphSettings implements GraphPart {
     }
 
     /**
-     * That of the branch itself, or of the longest prefix. Main and the branches of sources have
-     * none.
+     * What the branch itself has, and otherwise its longest prefix. Main and the branches of
+     * sources have none.
      */
     static Optional<Lifetime> lifetime(Reader reader, GraphId graph, String branch) {
         if (branch.equals(Branch.MAIN) || branch.startsWith(Authorizer.SOURCE_BRANCHES)) {
             return Optional.empty();
         }
-        return reader.get(SERVICE.key(OWN, graph.value(), branch))
-                .map(row -> decode(row.tuple()))
-                .or(() ->
-                        lifetimes(reader, graph).entrySet().stream()
-                                .filter(each -> branch.startsWith(each.getKey()))
-                                .reduce((_, longer) -> longer)
-                                .map(Map.Entry::getValue));
+        Optional<Lifetime> own =
+                reader.get(SERVICE.key(OWN, graph.value(), branch)).map(row -> decode(row.tuple()));
+        Optional<Lifetime> usual =
+                lifetimes(reader, graph).entrySet().stream()
+                        .filter(each -> branch.startsWith(each.getKey()))
+                        .reduce((_, longer) -> longer)
+                        .map(Map.Entry::getValue);
+        return own.map(each ->
+                        new Lifetime(
+                                each.ttlSeconds().or(() -> usual.flatMap(Lifetime::ttlSeconds)),
+                                each.deleteOnMerge()
+                                        .or(() -> usual.flatMap(Lifetime::deleteOnMerge))))
+                .or(() -> usual);
     }
 
     /**
@@ -133,12 +139,12 @@ public final class GraphSettings implements GraphPart {
         if (lifetime.ttlSeconds().filter(ttl -> ttl < 1 || ttl > TTL_MAX).isPresent()) {
             throw Call.invalid("A time to live is 1 second to 10 years");
         }
-        return Tuple.of(lifetime.ttlSeconds().orElse(null), lifetime.deleteOnMerge().orElse(false));
+        return Tuple.of(lifetime.ttlSeconds().orElse(null), lifetime.deleteOnMerge().orElse(null));
     }
 
     private static Lifetime decode(Tuple row) {
         return new Lifetime(
                 row.isNull(0) ? Optional.empty() : Optional.of(Math.toIntExact(row.number(0))),
-                Optional.of(row.bool(1)));
+                row.isNull(1) ? Optional.empty() : Optional.of(row.bool(1)));
     }
 }

@@ -33,7 +33,10 @@ public final class ValueTexts {
     /** Myers' algorithm takes quadratic time in the number of differing words. */
     private static final int EDITS_MAX = 200;
 
-    private static final int WORDS_MAX = 20_000;
+    /** A shorter match between two changes is by chance, and only makes them hard to read. */
+    private static final int CHANCE_MAX = 4;
+
+    private static final int WORDS_MAX = 5_000;
     private static final Pattern WORD = Pattern.compile("(?<=\\S)(?=\\s)");
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
     private static final Pattern IDENTIFIER =
@@ -161,16 +164,27 @@ public final class ValueTexts {
             return Optional.empty();
         }
         var spans = new ArrayList<Span>();
+        var deleted = new StringBuilder();
+        var inserted = new StringBuilder();
         int kept = 0;
-        for (AbstractDelta<String> delta : deltas) {
-            String source = String.join("", delta.getSource().getLines());
-            if (delta.getType() == DeltaType.EQUAL) {
+        for (int i = 0; i <= deltas.size(); i++) {
+            String source =
+                    i == deltas.size() ? "" : String.join("", deltas.get(i).getSource().getLines());
+            boolean isInner = i > 0 && i < deltas.size() - 1;
+            if (i == deltas.size()
+                    || (deltas.get(i).getType() == DeltaType.EQUAL
+                            && !(isInner && source.length() <= CHANCE_MAX))) {
+                spans.addAll(
+                        List.of(
+                                new Span("delete", escaped(deleted.toString())),
+                                new Span("insert", escaped(inserted.toString())),
+                                new Span("keep", escaped(source))));
+                deleted.setLength(0);
+                inserted.setLength(0);
                 kept += source.length();
-                spans.add(new Span("keep", escaped(source)));
             } else {
-                spans.add(new Span("delete", escaped(source)));
-                spans.add(
-                        new Span("insert", escaped(String.join("", delta.getTarget().getLines()))));
+                deleted.append(source);
+                inserted.append(String.join("", deltas.get(i).getTarget().getLines()));
             }
         }
         spans.removeIf(span -> span.text().isEmpty());

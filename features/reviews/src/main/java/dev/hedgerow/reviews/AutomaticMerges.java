@@ -8,12 +8,14 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +30,8 @@ import java.util.concurrent.atomic.LongAdder;
  * has used. So no race lets through what the rule forbids; the turns only spare the repetitions.
  */
 public final class AutomaticMerges {
+    private static final Duration QUICK = Duration.ofSeconds(2);
+
     private final Core core;
     private final ReviewUseCases reviews;
     private final MergeUseCases merges;
@@ -70,11 +74,7 @@ public final class AutomaticMerges {
         }
         Optional<String> reason;
         try {
-            reason =
-                    rule.flatMap(each ->
-                            turns.take(
-                                    List.of(graph.id(), review.into()),
-                                    () -> merge(author, graph, review, each)));
+            reason = rule.flatMap(each -> mergeInTurn(author, graph, review, each));
         } catch (Declined e) {
             reason = Optional.ofNullable(e.getMessage());
         } catch (HedgerowException e) {
@@ -106,9 +106,22 @@ public final class AutomaticMerges {
                                 .isPresent());
     }
 
-    private Optional<String> merge(Principal author, Graph graph, Review review, Rule rule) {
+    /** Nobody waits for a review that is declined, or that takes long to compute. */
+    private Optional<String> mergeInTurn(Principal author, Graph graph, Review review, Rule rule) {
         core.authorizer().checkStorage(author);
         var _ = core.store().transact(tx -> requireUntouched(tx, graph, review, rule));
+        Deadline quick = core.environment().clock().deadline(QUICK);
+        var _ =
+                reviews.freshEffect(author, graph, review, ReviewUseCases.merge(review, Map.of()))
+                        .map(effect -> judged(graph, review, rule, effect));
+        return quick.passed(core.environment().clock())
+                ? merge(author, graph, review, rule)
+                : turns.take(
+                        List.of(graph.id(), review.into()),
+                        () -> merge(author, graph, review, rule));
+    }
+
+    private Optional<String> merge(Principal author, Graph graph, Review review, Rule rule) {
         var principal =
                 new Principal(
                         author.token(),
@@ -141,7 +154,7 @@ public final class AutomaticMerges {
                             requireWithin(
                                     own.deletions() == 0 ? new Amount(used.rows(), 0) : used,
                                     rule.perHour(),
-                                    "With it, the merges of the last hour");
+                                    "by it and the merges of the last hour");
                         });
         MergeOutcome outcome =
                 merges.checked(
@@ -153,7 +166,7 @@ public final class AutomaticMerges {
                                 "",
                                 "",
                                 effect -> {
-                                    amount.set(judged(review, rule, effect));
+                                    amount.set(judged(graph, review, rule, effect));
                                     rule.labels()
                                             .ifPresent(allowed ->
                                                     changes.with(
@@ -193,11 +206,16 @@ public final class AutomaticMerges {
         return review;
     }
 
-    private static Amount judged(Review review, Rule rule, MergeUseCases.Effect effect) {
+    private static Amount judged(
+            Graph graph, Review review, Rule rule, MergeUseCases.Effect effect) {
         Map<String, Counts.OfType> types = effect.counts().byType();
         require(
                 effect.from().equals(review.commit()),
                 "The branch has got another commit: open it again");
+        // the target would count them as merged, also if this branch has undone them
+        require(
+                !graph.bringsOtherBranches(review.into(), review.from()),
+                "It brings commits of another branch");
         require(effect.conflicts() == 0, "It has conflicts");
         require(effect.violations().isEmpty(), "It breaks a constraint");
         require(effect.schema().isEmpty(), "It changes the schema");
@@ -221,20 +239,20 @@ public final class AutomaticMerges {
                 new Amount(
                         Math.max(rows, effect.counts().total() - rows),
                         types.values().stream().mapToLong(Counts.OfType::deleted).sum());
-        requireWithin(amount, rule.perReview(), "Its commits");
+        requireWithin(amount, rule.perReview(), "by it");
         return amount;
     }
 
     private static void requireWithin(Amount amount, Amount limit, String subject) {
         require(
                 amount.rows() <= limit.rows(),
-                "%s change %,d rows, and the rule allows %,d",
+                "Rows changed %s: %,d, and the rule allows %,d",
                 subject,
                 amount.rows(),
                 limit.rows());
         require(
                 amount.deletions() <= limit.deletions(),
-                "%s delete %,d rows, and the rule allows %,d",
+                "Rows deleted %s: %,d, and the rule allows %,d",
                 subject,
                 amount.deletions(),
                 limit.deletions());

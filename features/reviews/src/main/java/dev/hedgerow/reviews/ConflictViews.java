@@ -2,6 +2,7 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.core.ChangeViews;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.RowViews;
@@ -37,16 +38,18 @@ final class ConflictViews {
                 conflict.row().map(OpenRow::caption).map(ValueTexts::escaped),
                 conflict.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 conflict.property().orElse(""),
-                side(conflict.base(), isOpen),
-                side(conflict.ours(), isOpen),
-                side(conflict.theirs(), isOpen),
+                side(conflict.base(), null, isOpen),
+                side(conflict.ours(), conflict.base().value(), isOpen),
+                side(conflict.theirs(), conflict.base().value(), isOpen),
                 conflict.digest(),
                 conflict.problem());
     }
 
-    private static History.Side side(MergeConflict.Side side, boolean isOpen) {
+    private static History.Side side(
+            MergeConflict.Side side, @Nullable Object base, boolean isOpen) {
         return new History.Side(
                 value(side.value(), isOpen),
+                ChangeViews.side(base, side.value()),
                 side.commit().map(commit -> commit.id().toString()),
                 side.commit().map(Commit::actor),
                 side.commit().map(commit -> ResponseFormats.time(commit.time())),

@@ -189,6 +189,11 @@ final class LeaveOuts {
                         || graph.findBranch(tx, review.into())
                                 .flatMap(Branch::parent)
                                 .equals(Optional.of(source.name()));
+        isShared |=
+                !Authorizer.mayWrite(principal, source)
+                        && graph.findBranch(tx, review.into())
+                                .filter(into -> into.rules().isProtected())
+                                .isEmpty();
         if (source.rules().isProtected() || isShared) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,

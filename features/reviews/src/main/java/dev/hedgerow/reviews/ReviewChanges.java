@@ -76,6 +76,7 @@ final class ReviewChanges {
 
     private record Version(
             GraphId graph,
+            MergeRequest.Source source,
             long epoch,
             CommitTimestamp from,
             CommitTimestamp into,
@@ -106,7 +107,12 @@ final class ReviewChanges {
             MergeRequest merge,
             Optional<CommitTimestamp> into,
             Function<Opened, T> work) {
-        try (GraphView source = graph.view(new ViewAddress.Head(merge.from()));
+        try (GraphView source =
+                        graph.view(
+                                merge.source() == MergeRequest.Source.BRANCH
+                                        ? new ViewAddress.Head(merge.from())
+                                        : new ViewAddress.AtTimestamp(
+                                                merge.into(), GraphUseCases.commit(merge.from())));
                 GraphView target =
                         graph.view(
                                 new ViewAddress.AtTimestamp(
@@ -115,6 +121,7 @@ final class ReviewChanges {
             var version =
                     new Version(
                             graph.id(),
+                            merge.source(),
                             target.lineage().epoch(),
                             source.commit(),
                             target.commit(),
@@ -160,8 +167,25 @@ final class ReviewChanges {
             String id,
             Optional<String> into,
             BiFunction<Opened, MergeRequest, T> work) {
-        Review review = ReviewUseCases.requireOpen(reviews.find(graph, id));
-        MergeRequest merge = ReviewUseCases.merge(review, reviews.decisions(graph, review));
+        Review review = reviews.find(graph, id);
+        Optional<CommitTimestamp> merged = review.end().flatMap(ReviewUseCases.End::commit);
+        if (merged.isPresent()) {
+            // what it has changed is what its commit does to the state before
+            MergeRequest pick =
+                    MergeRequest.of(merged.get().toString(), review.into(), review.author())
+                            .source(MergeRequest.Source.CHERRY_PICK);
+            return with(
+                    principal,
+                    graph,
+                    pick,
+                    Optional.of(
+                            into.map(GraphUseCases::commit)
+                                    .orElse(new CommitTimestamp(merged.get().value() - 1))),
+                    opened -> work.apply(opened, pick));
+        }
+        MergeRequest merge =
+                ReviewUseCases.merge(
+                        ReviewUseCases.requireOpen(review), reviews.decisions(graph, review));
         return with(
                 principal,
                 graph,
@@ -428,7 +452,8 @@ final class ReviewChanges {
                                     case UPDATED -> counts.updated();
                                 };
                         String id = ChangedRow.id(kind + type);
-                        String title = ChangeGroups.title(kind, rows, type, "changes");
+                        String title =
+                                ChangeGroups.title(kind, rows, ValueTexts.escaped(type), "changes");
                         if (rows > 0) {
                             groups.add(
                                     new Listed(

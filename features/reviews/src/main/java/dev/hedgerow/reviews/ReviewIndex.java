@@ -113,14 +113,7 @@ record ReviewIndex(
                         Difference.Selection.first(0), 0, Optional.empty(), Optional.of(collector));
         MergePreview preview = graph.previewMerge(merge, nothing, target.commit());
         if (collector.isFull) {
-            return new ReviewIndex(
-                    preview,
-                    Optional.empty(),
-                    List.of(),
-                    new Captions(Map.of()),
-                    GraphViews.counts(preview.counts()),
-                    Set.of(),
-                    ROW_BYTES);
+            return without(preview);
         }
         List<Row> rows = List.copyOf(collector.rows.values());
         var tally = new dev.hedgerow.graph.Counts.Tally();
@@ -134,14 +127,35 @@ record ReviewIndex(
                                 new Counts(count.inserted(), count.updated(), count.deleted())));
         List<ChangeGroups.Group> groups =
                 ChangeGroups.of(rows, captions.complete(List.of(target, source)));
+        // ids are short, so that an author can make two alike
+        List<String> ids =
+                Stream.concat(
+                                rows.stream().map(Row::id),
+                                groups.stream()
+                                        .filter(group -> group.title().isPresent())
+                                        .map(ChangeGroups.Group::id))
+                        .toList();
+        return Set.copyOf(ids).size() < ids.size()
+                ? without(preview)
+                : new ReviewIndex(
+                        preview,
+                        Optional.of(rows),
+                        groups,
+                        captions,
+                        summary,
+                        collector.labels,
+                        collector.bytes + ROW_BYTES);
+    }
+
+    private static ReviewIndex without(MergePreview preview) {
         return new ReviewIndex(
                 preview,
-                Optional.of(rows),
-                groups,
-                captions,
-                summary,
-                collector.labels,
-                collector.bytes + ROW_BYTES);
+                Optional.empty(),
+                List.of(),
+                new Captions(Map.of()),
+                GraphViews.counts(preview.counts()),
+                Set.of(),
+                ROW_BYTES);
     }
 
     private static final class Collector implements MergePreview.Visitor {

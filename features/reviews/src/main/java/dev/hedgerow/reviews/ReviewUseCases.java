@@ -160,7 +160,14 @@ public final class ReviewUseCases {
 
     /** The same; returns the id. */
     String ask(Principal principal, String graph, OpenRequest request, Optional<String> key) {
-        Graph open = authorizer.branch(principal, "ask for a merge", graph, request.from());
+        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "ask for a merge", graph);
+        String act = "review %s %s".formatted(open.id(), request);
+        // an automatic merge can have deleted the branch since
+        Optional<String> earlier = once.of(open.id()).previousResult(principal, key, act);
+        if (earlier.isPresent()) {
+            return earlier.get();
+        }
+        var _ = authorizer.branch(principal, "ask for a merge", graph, request.from());
         if (request.from().equals(request.into())) {
             throw invalid("A branch cannot be merged into itself: %s".formatted(request.from()));
         }
@@ -184,7 +191,6 @@ public final class ReviewUseCases {
                         State.OPEN,
                         Optional.empty(),
                         Optional.empty());
-        String act = "review %s %s".formatted(open.id(), request);
         return once.of(open.id())
                 .execute(principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
                 .text();
@@ -296,6 +302,22 @@ public final class ReviewUseCases {
             Principal principal, String graph, String id, Optional<String> after, int limit) {
         Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
         Review review = requireOpen(find(open, id));
+        // most reviews have none, which their cached effect tells
+        Optional<MergeUseCases.Effect> clean =
+                decisions(open, review).isEmpty()
+                        ? effects.of(principal, open, id, merge(review, Map.of()))
+                                .filter(each ->
+                                        each.conflicts() == 0 && each.violations().isEmpty())
+                        : Optional.empty();
+        if (clean.isPresent()) {
+            return new Conflicts(
+                    open.entry().name(),
+                    clean.get().from().toString(),
+                    clean.get().into().toString(),
+                    List.of(),
+                    0,
+                    Optional.empty());
+        }
         var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
         var request = MergeRequest.of(review.from(), review.into(), principal.actor());
         return ReviewViews.conflicts(

@@ -65,9 +65,7 @@ public final class Graph {
         return graphContext.id();
     }
 
-    /**
-     * The catalog entry at the time when the graph was opened. A later renaming does not change it.
-     */
+    /** The catalog entry when the graph was opened. A later renaming does not change it. */
     public CatalogEntry entry() {
         return entry;
     }
@@ -272,6 +270,11 @@ public final class Graph {
         return branches.anyProtected(reader);
     }
 
+    /** Whether a branch contains commits of a third one that another one does not. */
+    public boolean bringsOtherBranches(String in, String of) {
+        return MissingCommits.anyOfOthers(graphContext, in, of);
+    }
+
     /** Whether the actor has made a commit that a branch contains and another one does not. */
     public boolean hasMissingCommitBy(String actor, String in, String of) {
         return MissingCommits.anyBy(graphContext, in, of, actor);
@@ -432,11 +435,7 @@ public final class Graph {
         return branches.head(tx, branch);
     }
 
-    /**
-     * The position of a commit of any branch, also beyond the retention.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException COMMIT_NOT_FOUND
-     */
+    /** The position of a commit of any branch, also beyond the retention; or COMMIT_NOT_FOUND. */
     public Commit.Lineage lineage(CommitTimestamp commit) {
         return CommitPath.lineage(graphContext, commit);
     }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,6 +56,8 @@ public record OpenRow(
 
     private static final int CAPTION_MAX = 3;
     private static final int CAPTION_CHARACTERS = 60;
+    private static final Pattern UUID_TEXT =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}");
     private static final List<String> NAMING = List.of("name", "title", "id", "uuid");
 
     public OpenRow {
@@ -256,8 +259,15 @@ public record OpenRow(
                         .filter(properties::containsKey)
                         .limit(CAPTION_MAX)
                         .toList();
+        // frameworks for agents identify by a UUID, which tells a person nothing
+        boolean isOpaque =
+                properties.containsKey("name")
+                        && shown.stream()
+                                .allMatch(name ->
+                                        properties.get(name) instanceof String text
+                                                && UUID_TEXT.matcher(text).matches());
         var naming = new LinkedHashMap<String, Object>();
-        (shown.isEmpty()
+        (shown.isEmpty() || isOpaque
                         ? NAMING.stream().filter(properties::containsKey).limit(1).toList()
                         : shown)
                 .forEach(name -> naming.put(name, Objects.requireNonNull(properties.get(name))));

@@ -274,9 +274,9 @@ public final class MergeCommands {
             table.row(
                     conflict.caption().orElse(conflict.entity()),
                     conflict.property().isEmpty() ? conflict.kind() : conflict.property(),
-                    CellFormat.text(conflict.base().value()),
-                    CellFormat.text(conflict.ours().value()),
-                    CellFormat.text(conflict.theirs().value()));
+                    conflict.base().text(),
+                    conflict.ours().text(),
+                    conflict.theirs().text());
         }
         return table;
     }

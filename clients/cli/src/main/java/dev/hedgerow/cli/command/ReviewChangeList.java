@@ -37,6 +37,17 @@ record ReviewChangeList(Session session, String graph, String review) {
         }
     }
 
+    void printMerged() {
+        ChangeView.Groups groups = page(Optional.empty(), Optional.empty(), PageRequest.FIRST);
+        groups.groups().forEach(this::print);
+        session.print(
+                "%s: hedgerow review changes %s %s [ID]"
+                        .formatted(
+                                groups.next().isPresent() ? "There are more" : "All values",
+                                graph,
+                                review));
+    }
+
     private void print(ChangeView.Group group) {
         session.print("  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
     }
@@ -75,6 +86,9 @@ record ReviewChangeList(Session session, String graph, String review) {
         ChangeView view = change.view().orElseThrow();
         session.print(
                 "  %s  %s %s".formatted(view.id(), ChangeView.sign(change.op()), view.subject()));
+        if (view.fields().stream().anyMatch(field -> field.words().isPresent())) {
+            session.print(INDENT + "  " + view.details());
+        }
         for (ChangeView.Field field : view.fields()) {
             field.before()
                     .ifPresent(value ->

@@ -120,7 +120,15 @@ public final class ReviewCommands implements PlainCommand.Group {
         GraphClient graph = session.node().graph(graphAddress.graph());
         Review review = graph.review(id);
         if (session.json() || !isOpen(review)) {
-            return session.answer(review, this::print);
+            return session.answer(
+                    review,
+                    ended -> {
+                        print(ended);
+                        ended.merged()
+                                .ifPresent(_ ->
+                                        new ReviewChangeList(session, ended.graph(), id)
+                                                .printMerged());
+                    });
         }
         print(review);
         // read after the effect, so the printed command is refused if they show anything newer
@@ -250,7 +258,7 @@ public final class ReviewCommands implements PlainCommand.Group {
             @Parameters(
                             paramLabel = "ID",
                             arity = "0..1",
-                            description = "A group or a row; with --json, also its vectors")
+                            description = "A group or a row; with -o json, also its vectors")
                     Optional<String> group,
             @Option(
                             names = "--label",
@@ -413,7 +421,12 @@ public final class ReviewCommands implements PlainCommand.Group {
         review.notAutomatic()
                 .ifPresent(why -> session.print("It waits for a person. " + TextFormat.plain(why)));
         review.endedBy()
-                .ifPresent(actor -> session.print("%s by %s".formatted(review.state(), actor)));
+                .ifPresent(actor ->
+                        session.print(
+                                "%s by %s".formatted(review.state(), actor)
+                                        + review.merged()
+                                                .map(commit -> " as " + commit)
+                                                .orElse("")));
     }
 
     @Command(name = "return", description = "Return a review to its author")

@@ -27,6 +27,8 @@ public final class RuleCommands {
     static final String TTL = "Delete it so long after its last commit, such as 12h or 7d";
     static final String ON_MERGE = "Delete it when it is merged into its parent";
 
+    private static final int DAY = 86_400;
+
     private final Session session;
 
     public RuleCommands(Session session) {
@@ -63,10 +65,14 @@ public final class RuleCommands {
                                 prefix + "…",
                                 lifetime.ttlSeconds()
                                                 .map(ttl ->
-                                                        Duration.ofSeconds(ttl)
-                                                                        .toString()
-                                                                        .substring(2)
-                                                                        .toLowerCase(Locale.ROOT)
+                                                        (ttl % DAY == 0
+                                                                        ? ttl / DAY + "d"
+                                                                        : Duration.ofSeconds(ttl)
+                                                                                .toString()
+                                                                                .substring(2)
+                                                                                .toLowerCase(
+                                                                                        Locale
+                                                                                                .ROOT))
                                                                 + " after the last commit")
                                                 .orElse("no time to live")
                                         + (lifetime.deleteOnMerge().orElse(false)
@@ -168,7 +174,8 @@ public final class RuleCommands {
                                 TokenCommands.Durations.parse(text).toSeconds(),
                                 0,
                                 Integer.MAX_VALUE));
-        return Optional.of(new Rules.Lifetime(seconds, Optional.of(onMerge)))
+        return Optional.of(
+                        new Rules.Lifetime(seconds, onMerge ? Optional.of(true) : Optional.empty()))
                 .filter(_ -> ttl.isPresent() || onMerge);
     }
 

@@ -2,11 +2,13 @@ package dev.hedgerow.graph.merge;
 
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.CommitCodec;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.Layer;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -39,6 +41,16 @@ public final class MissingCommits {
                         entry -> CommitCodec.authors(entry).contains(actor),
                         1)
                 > 0;
+    }
+
+    /** Whether some of the commits were made on a third branch. */
+    public static boolean anyOfOthers(GraphContext graphContext, String in, String of) {
+        long own;
+        try (var now = graphContext.store().snapshot()) {
+            own = BranchRecord.readable(now, graphContext.id(), of).number();
+        }
+        KeyRange log = new BranchKeys(graphContext.id(), own).log();
+        return count(graphContext, in, of, true, entry -> !log.contains(entry.key()), 1) > 0;
     }
 
     private static int count(

@@ -1,6 +1,7 @@
 package dev.hedgerow.server.mcp;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -8,6 +9,8 @@ import java.util.Map;
 final class AnswerSize {
     /** Most characters of the values in one list. */
     private static final int CHARACTERS_MAX = 20_000;
+
+    private static final int SIDE_MAX = 600;
 
     private AnswerSize() {}
 
@@ -23,6 +26,25 @@ final class AnswerSize {
             fitting.add(element);
         }
         return fitting;
+    }
+
+    /** The conflicts of a response that fit. A long value is replaced by its short text. */
+    static List<Object> conflicts(Map<?, ?> response) {
+        return fitting(
+                ReadTools.list(response, "conflicts").stream()
+                        .map(each -> {
+                            var conflict = new LinkedHashMap<Object, Object>((Map<?, ?>) each);
+                            conflict.replaceAll((_, value) -> {
+                                if (!(value instanceof Map<?, ?> side)) {
+                                    return value;
+                                }
+                                var shown = new LinkedHashMap<Object, Object>(side);
+                                shown.remove(characters(side) > SIDE_MAX ? "value" : "text");
+                                return shown;
+                            });
+                            return conflict;
+                        })
+                        .toList());
     }
 
     /** About how many characters a value has as JSON. */

@@ -266,7 +266,7 @@ final class ReadTools {
         Map<String, Object> preview = previewMerge(call);
         var content =
                 changes(preview, fields(preview, "graph", "from", "into", "counts", "violations"));
-        content.put("conflicts", AnswerSize.fitting(list(preview, "conflicts")));
+        content.put("conflicts", AnswerSize.conflicts(preview));
         if (!list(preview, "conflicts").isEmpty()) {
             content.put(
                     "next_step",
@@ -301,7 +301,7 @@ final class ReadTools {
     }
 
     /** The changes with their keys, and their values as text. */
-    private static List<?> brief(Map<?, ?> response) {
+    static List<Map<String, Object>> brief(Map<?, ?> response) {
         return list(response, "changes").stream()
                 .map(each -> {
                     Map<?, ?> change = (Map<?, ?>) each;

@@ -1,7 +1,10 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.RowEndpoints;
+import dev.hedgerow.core.Call;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,9 @@ final class ReviewTool {
     private ReviewTool() {}
 
     static ToolAnswer answer(ToolCall call) {
+        if (call.optional("group").isPresent()) {
+            return rows(call, call.text("group"));
+        }
         Optional<String> id = call.optional("review");
         var page = new PageRequest(PAGE, call.optional("after"));
         Map<String, Object> response =
@@ -42,9 +48,7 @@ final class ReviewTool {
                                     Optional.empty(),
                                     page));
             List<?> all = ReadTools.list(groups, "groups");
-            List<Object> shown =
-                    AnswerSize.fitting(
-                            all.stream().map(each -> ((Map<?, ?>) each).get("text")).toList());
+            List<Object> shown = AnswerSize.fitting(all.stream().map(ReviewTool::text).toList());
             content.put(
                     "changes",
                     shown.stream().map(String::valueOf).collect(Collectors.joining("\n")));
@@ -58,6 +62,70 @@ final class ReviewTool {
                     "next_step",
                     "A reviewer returned a request: `returned` says what to change. Change the branch `from`, and call merge again.");
         }
+        return new Content(content);
+    }
+
+    /**
+     * The answer to a repeated request for a merge, which a rule or a person has made meanwhile.
+     */
+    static Optional<Content> mergedBefore(ToolCall call) {
+        var request =
+                new ReviewEndpoints.ListReviewsRequest(
+                        call.graph(),
+                        Optional.of("merged"),
+                        PageRequest.first(PageRequest.LIMIT_MAX));
+        return ReadTools.list(call.send(ReviewEndpoints.LIST_REVIEWS, request), "reviews").stream()
+                .map(each -> ReadTools.fields((Map<?, ?>) each, "id", "graph", "from", "into"))
+                .filter(each ->
+                        call.text("from").equals(each.get("from"))
+                                && call.optional("into").orElse("main").equals(each.get("into")))
+                .findFirst()
+                .map(each ->
+                        new Content(
+                                Map.of(
+                                        "graph",
+                                        String.valueOf(each.get("graph")),
+                                        "merged",
+                                        true,
+                                        "review",
+                                        String.valueOf(each.get("id")),
+                                        "next_step",
+                                        "It was merged before.")));
+    }
+
+    /** A group that is shown in part begins with its id. */
+    private static String text(Object group) {
+        Map<?, ?> all = (Map<?, ?>) group;
+        return (Boolean.TRUE.equals(all.get("many")) ? "group %s: ".formatted(all.get("id")) : "")
+                + all.get("text");
+    }
+
+    private static ToolAnswer rows(ToolCall call, String group) {
+        var selection =
+                new RowEndpoints.Selection(
+                        Optional.empty(), Optional.empty(), PAGE, call.optional("after"));
+        Map<String, Object> page =
+                call.send(
+                        ReviewEndpoints.LIST_REVIEW_CHANGES,
+                        new ReviewEndpoints.ListReviewChangesRequest(
+                                call.graph(),
+                                call.optional("review")
+                                        .orElseThrow(() -> Call.invalid("'group' needs 'review'")),
+                                Optional.of(group),
+                                Optional.empty(),
+                                selection));
+        var content = ReadTools.fields(page, "graph", "next");
+        content.put("reviews", List.of());
+        content.put(
+                "changes",
+                ReadTools.brief(page).stream()
+                        .map(row ->
+                                "%s %s  %s"
+                                        .formatted(
+                                                ChangeView.sign(String.valueOf(row.get("op"))),
+                                                row.get("subject"),
+                                                row.get("details")))
+                        .collect(Collectors.joining("\n")));
         return new Content(content);
     }
 

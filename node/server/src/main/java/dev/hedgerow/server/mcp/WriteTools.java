@@ -131,7 +131,7 @@ final class WriteTools {
         var content =
                 ReadTools.changes(
                         preview, ReadTools.fields(preview, "graph", "counts", "violations"));
-        content.put(CONFLICTS, AnswerSize.fitting(ReadTools.list(preview, CONFLICTS)));
+        content.put(CONFLICTS, AnswerSize.conflicts(preview));
         return new Content(content);
     }
 
@@ -141,7 +141,7 @@ final class WriteTools {
                                 new Rules.Lifetime(
                                         call.optional("ttl_seconds")
                                                 .map(_ -> call.number("ttl_seconds", 0)),
-                                        Optional.of(call.flag("delete_on_merge"))))
+                                        call.optional("delete_on_merge").map(Boolean::valueOf)))
                         .filter(_ ->
                                 call.optional("ttl_seconds")
                                         .or(() -> call.optional("delete_on_merge"))
@@ -281,7 +281,14 @@ final class WriteTools {
 
     /** Leaves the merge to a person who may. */
     private static ToolAnswer askForMerge(ToolCall call) {
-        Map<String, Object> preview = ReadTools.previewMerge(call);
+        Map<String, Object> preview;
+        try {
+            preview = ReadTools.previewMerge(call);
+        } catch (HedgerowException e) {
+            return ReviewTool.mergedBefore(call)
+                    .filter(_ -> e.failure() == Failure.BRANCH_NOT_FOUND)
+                    .orElseThrow(() -> e);
+        }
         boolean isEmpty =
                 preview.get("counts") instanceof Map<?, ?> counts
                         && counts.isEmpty()
@@ -291,7 +298,7 @@ final class WriteTools {
             var nothing = ReadTools.fields(preview, "graph");
             nothing.put("merged", false);
             nothing.put("next_step", "There is nothing to merge.");
-            return new Content(nothing);
+            return ReviewTool.mergedBefore(call).orElse(new Content(nothing));
         }
         var body =
                 new Review.OpenReview(
@@ -319,7 +326,10 @@ final class WriteTools {
         content.put(
                 "next_step",
                 "Your token may not write to this branch. Tell the user that the request waits at `link`, or with: hedgerow review show %s %s"
-                        .formatted(review.get("graph"), review.get("id")));
+                                .formatted(review.get("graph"), review.get("id"))
+                        + (ReadTools.list(preview, CONFLICTS).isEmpty()
+                                ? ""
+                                : ". Only a reviewer decides its conflicts, so `take` and `resolutions` were not used: to resolve them yourself, merge `into` into your branch, and call merge again."));
         return new Content(content);
     }
 }

@@ -5,6 +5,7 @@ import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.SignIn;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.OneTimeCodes;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;

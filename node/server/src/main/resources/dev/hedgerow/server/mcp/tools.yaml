@@ -340,6 +340,7 @@ tools:
       graph: {is: graph}
       review: {type: string, optional: true, description: "Only this one, rv_…"}
       state: {type: string, optional: true, enum: [open, returned, merged, closed]}
+      group: {type: string, optional: true, description: Lists the rows of this group of the review}
       after: {type: string, optional: true, description: "The `next` of the answer before"}
     output:
       graph: {type: string}

@@ -731,7 +731,7 @@ paths:
     get:
       tags: [Review]
       operationId: listReviewGroups
-      description: "The same changes for people: in groups, with a summary by label."
+      description: "The same changes for people: in groups, with a summary by label. A merged review has those of its commit."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -2041,8 +2041,9 @@ components:
     Caption:
       description: "The name of a node."
       type: object
-      required: [text]
+      required: [label, text]
       properties:
+        label: {type: string, description: "As that of a row"}
         text: {type: string}
         key: {type: string, description: "Only if another node of the review or page has a caption that looks the same"}
     Cell:
@@ -2354,9 +2355,10 @@ components:
     ConflictSide:
       description: "One side of a conflict: the state before both changes, the branch that gets the merge (`ours`), or the merged branch (`theirs`). It has the commit that set the value, if that is known, also if a merge brought it to the branch."
       type: object
-      required: [value]
+      required: [value, text]
       properties:
         value: {description: "The value, or all properties of a row; null if there is none"}
+        text: {type: string, description: "The same in short, as a word diff against the base if it can"}
         commit: {type: string}
         actor: {type: string}
         at: {type: string, format: date-time}
@@ -2709,7 +2711,7 @@ components:
       required: [merges, lifetimes, captions]
       properties:
         merges: {type: object, additionalProperties: {$ref: "#/components/schemas/MergeRule"}, description: "By the name of the protected branch"}
-        lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "By a prefix of names, for branches that have none of their own. The longest one applies."}
+        lifetimes: {type: object, additionalProperties: {$ref: "#/components/schemas/Lifetime"}, description: "By a prefix of names, for branches that do not set it themselves. The longest one applies."}
         captions: {type: object, additionalProperties: {type: string}, description: "By label: the property that names its nodes"}
     GraphStorage:
       description: "The retention of a graph, and its size on the node that answers. The sizes of a large graph can be some minutes old."
@@ -2871,7 +2873,7 @@ components:
       type: object
       properties:
         ttlSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "After its last commit, unless it is protected, or has an open review, a release, an operation or a fork"}
-        deleteOnMerge: {type: boolean, default: false, description: "By its merge, unless it has got another commit"}
+        deleteOnMerge: {type: boolean, description: "By its merge, unless it has got another commit"}
       additionalProperties: false
     LoadForm:
       description: "The fields of a form for `LOAD`."

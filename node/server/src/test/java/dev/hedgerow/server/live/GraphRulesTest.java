@@ -133,14 +133,14 @@ final class GraphRulesTest {
         ok(server.post(graph + newestReview() + "/undo", Map.of()));
         ok(server.post(graph + newestReview() + "/merge", Map.of()));
         Map.of(
-                        "CREATE (:Fact), (:Fact), (:Fact)", "change 3 rows, and the rule allows 2",
-                        "MATCH (f:Fact) DELETE f", "delete 1 rows, and the rule allows 0",
+                        "CREATE (:Fact), (:Fact), (:Fact)",
+                                "changed by it: 3, and the rule allows 2",
+                        "MATCH (f:Fact) DELETE f", "deleted by it: 1, and the rule allows 0",
                         "MATCH (s:Secret) REMOVE s:Secret SET s:Fact", "It changes Secret",
                         "CREATE ()", "a node without a label",
                         "CREATE (:Fact {v: 10})", "It fails the checks: budget",
                         "CREATE INDEX FOR (f:Fact) ON f.v", "It changes the schema",
-                        "CREATE (:Fact), (:Fact)",
-                                "the last hour change 4 rows, and the rule allows 3")
+                        "CREATE (:Fact), (:Fact)", "the last hour: 4, and the rule allows 3")
                 .forEach((cypher, reason) -> assertThat(ask(branch(cypher))).contains(reason));
         assertThat(count("(:Fact)")).isOne();
     }
@@ -164,7 +164,21 @@ final class GraphRulesTest {
         rules("merges", "main", Map.of("rows", 5));
         ok(asAgent(newestReview() + "/close", Map.of()));
 
+        ok(asAgent("/branches", Map.of("name", "agent/fork", "from", branch)));
+
         assertThat(ask(branch)).isEqualTo("admin has returned, trimmed or rejected this branch");
+        assertThat(ask("agent/fork")).isEqualTo("It brings commits of another branch");
+    }
+
+    @Test
+    void branchCannotCancelAnotherOneByMergingAndUndoingIt() {
+        rules("merges", "main", Map.of("rows", 5));
+        String pending = branch("MATCH (s:Secret) SET s.isRevoked = true");
+        String own = branch("CREATE (:Fact)");
+        ok(asAgent("/merge", Map.of("from", pending, "into", own)));
+        ok(write(own, "MATCH (s:Secret) REMOVE s.isRevoked"));
+
+        assertThat(ask(own)).isEqualTo("It brings commits of another branch");
     }
 
     private static <T> List<T> together(List<Callable<T>> work) throws InterruptedException {
@@ -195,7 +209,22 @@ final class GraphRulesTest {
         String first = branch("CREATE (:Fact)");
         ok(asAgent("/merge", Map.of("from", first, "into", branch("CREATE (:Fact)"))));
         assertThat(branches()).containsKey(first);
-        assertThat(ask(first)).isEqualTo("merged");
+        for (int i = 0; i < 2; i++) {
+            assertThat(
+                            ok(server.post(
+                                            graph + "/reviews",
+                                            Map.of("from", first),
+                                            "Idempotency-Key",
+                                            "once"))
+                                    .text("state"))
+                    .isEqualTo("merged");
+        }
+        assertThat(
+                        ok(server.get(graph + newestReview() + "/groups"))
+                                .json()
+                                .at("/summary/Fact/inserted")
+                                .asInt())
+                .isOne();
         assertThat(branches()).doesNotContainKey(first);
 
         for (int i = 0; i < Scale.of(50, 6); i++) {

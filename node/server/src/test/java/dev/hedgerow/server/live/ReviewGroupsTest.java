@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -250,7 +251,7 @@ final class ReviewGroupsTest {
                         """
                         - Airport "Abilene"  +1 more (with 2 RELATES_TO)
                         + Airline "Blue Heron"  +2 more
-                            + "Blue Heron" RELATES_TO "Hartsfield"  fact: "It flies from Atlanta"
+                            + Airline "Blue Heron" -RELATES_TO-> Airport "Hartsfield"  fact: "It flies from Atlanta"
                         ~ Airport "Hartsfield"  summary: "It is[- an-]{+ the busiest+} airport in Atlanta", e: vector(384), similarity 0.71
                         ~ seen set on 1,200 Entity, such as:
                         """);
@@ -283,7 +284,24 @@ final class ReviewGroupsTest {
                 .doesNotContain("\033", "\u202E", "\u200B")
                 .hasLineCount(6)
                 .contains("`P\\u{1B} \"y\"` \"\\u{1B}[2J\\u{202E}evil\\u{200B}\\n+ P \\\"x\\\"\"")
-                .containsPattern("pa \" \\[[-0-9a-f]{36}] KNOWS \"Papa\" \\[[-0-9a-f]{36}]");
+                .containsPattern("pa \" \\[[-0-9a-f]{36}] -KNOWS-> P \"Papa\" \\[[-0-9a-f]{36}]");
+    }
+
+    @Test
+    void rowsWithOneIdAreStillListed() {
+        ok(
+                server.post(
+                        "/v1/graphs",
+                        Map.of("name", "twins", "schema", "node P { k: String @key }")));
+        graph = "/v1/graphs/twins";
+        post("/branches", Map.of("name", "dev"));
+        run("dev", "CREATE (:P {k: 'kd8dbcc309d35'}), (:P {k: 'k6a8ba9535632'}), (:P {k: 'z'})");
+
+        // which is also how a review is shown that is too large for its index
+        assertThat(expanded(open("dev")).values())
+                .singleElement()
+                .asInstanceOf(InstanceOfAssertFactories.LIST)
+                .hasSize(3);
     }
 
     @Test
@@ -312,7 +330,7 @@ final class ReviewGroupsTest {
         assertThat(ok(server.ask(mia, "POST", path, request)).json().toString())
                 .isEqualTo(
                         """
-                        {"rows":2,"dependents":1,"changes":["+ \\"good\\" R \\"bad\\"  k: \\"r\\""]}\
+                        {"rows":2,"dependents":1,"changes":["+ A \\"good\\" -R-> A \\"bad\\"  k: \\"r\\""]}\
                         """);
         request.put("withDependents", true);
         String rest = ok(server.ask(mia, "POST", path, request)).text("commit");
@@ -324,12 +342,18 @@ final class ReviewGroupsTest {
         assertThat(get(review).at("/leftOut/0").toString()).contains("mia", "It is wrong", "bad");
     }
 
-    @Test
-    void reviewFromMainLetsNobodyChangeMain() {
+    @ParameterizedTest
+    @ValueSource(strings = {"main", "staging"})
+    void reviewIntoTheBranchOfAnAgentDoesNotLetItChangeTheSource(String from) {
         create(false);
-        post("/branches", Map.of("name", "dev"));
-        run("main", "CREATE (:A {k: 'a'})");
-        JsonNode opened = post("/reviews", Map.of("from", "main", "into", "dev"));
+        List.of("staging", "agent/a").forEach(name -> post("/branches", Map.of("name", name)));
+        String agent =
+                ok(server.post(
+                                "/v1/tokens",
+                                Map.of("name", "wren", "right", "write", "branches", "agent/")))
+                        .text("token");
+        run(from, "CREATE (:A {k: 'a'})");
+        JsonNode opened = post("/reviews", Map.of("from", from, "into", "agent/a"));
         String review = "/reviews/" + opened.get("id").asString();
         var request =
                 Map.of(
@@ -338,7 +362,7 @@ final class ReviewGroupsTest {
                         "ifFrom",
                         opened.get("commit").asString());
 
-        assertThat(server.post(graph + review + "/leave-out", request).code())
+        assertThat(server.ask(agent, "POST", graph + review + "/leave-out", request).code())
                 .isEqualTo("forbidden");
     }
 }

@@ -1,6 +1,5 @@
-package dev.hedgerow.server.session;
+package dev.hedgerow.core;
 
-import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -15,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Codes that each begin one session within ten minutes. They are only in memory: after a restart,
  * the node prints another one.
  */
-final class OneTimeCodes {
+public final class OneTimeCodes {
     static final Duration VALID = Duration.ofMinutes(10);
 
     private static final int CODES_MAX = 16;
@@ -38,13 +37,13 @@ final class OneTimeCodes {
 
     private record OneTimeCode(Principal principal, Deadline deadline) {}
 
-    OneTimeCodes(Environment environment) {
+    public OneTimeCodes(Environment environment) {
         this.environment = environment;
         this.clock = environment.clock();
     }
 
     /** Creates a code for the holder of a token. */
-    String create(Principal principal) {
+    public String create(Principal principal) {
         var bytes = new byte[BYTES];
         environment.random().nextBytes(bytes);
         String code = HexFormat.of().formatHex(bytes);
@@ -58,7 +57,7 @@ final class OneTimeCodes {
     }
 
     /** Uses the code; empty if it is unknown, was used or is too old. */
-    Optional<Principal> redeem(String code) {
+    public Optional<Principal> redeem(String code) {
         lock.lock();
         try {
             return Optional.ofNullable(codes.remove(code))

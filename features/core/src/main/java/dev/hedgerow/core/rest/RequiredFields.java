@@ -1,4 +1,4 @@
-package dev.hedgerow.server.http;
+package dev.hedgerow.core.rest;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds missing values in request bodies: required record components and elements of lists. */
-final class RequiredFields {
+public final class RequiredFields {
     private static final ClassValue<List<Member>> MEMBERS =
             new ClassValue<>() {
                 @Override
@@ -38,7 +38,7 @@ final class RequiredFields {
     }
 
     /** The path of the first missing value, such as {@code ops[2]}. */
-    static Optional<String> missing(Object value) {
+    public static Optional<String> missing(Object value) {
         return missing(value, "");
     }
 
