@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -77,6 +78,34 @@ def test_review_is_decided_merged_and_undone(shop: hedgerow.Graph) -> None:
     assert reviews.give_back(undo, "Why?").state == "returned"
     assert reviews.close(undo).state == "closed"
     assert [each.id for each in reviews.list("merged")] == [review.id]
+
+
+def test_rule_merges_a_small_review_and_a_person_a_part(shop: hedgerow.Graph) -> None:
+    shop.protect()
+    shop.rules.merge(rows=1)
+    shop.rules.caption("Customer", "id_")
+    rules = shop.rules.lifetime("small", delete_on_merge=True)
+    shop.create_branch("small")
+    visit(shop, 1, at="small")
+    assert shop.create_branch("large", ttl=timedelta(days=1)).expires_at
+    shop.load({"Customer": [{"id_": "b", "visits": 1}, {"id_": "c", "visits": 1}]}, at="large")
+
+    assert shop.reviews.open("small").state == "merged"
+    review = shop.reviews.open("large")
+    groups = shop.reviews.groups(review)
+    unwanted = groups.groups[0].id
+    rest = shop.reviews.leave_out(review, unwanted, if_from=groups.from_commit, reason="No")
+    shop.reviews.merge(review, if_from=rest)
+
+    assert rules.merges["main"].rows_per_hour == 100
+    assert review.not_automatic
+    assert f'{unwanted}  + Customer "b"' in repr(groups)
+    assert shop.reviews.get(review).left_out[0].reason == "No"
+    assert shop.query("MATCH (c:Customer) RETURN c.id_ AS id ORDER BY id").column("id") == [
+        "a",
+        "c",
+    ]
+    assert [each.name for each in shop.branches()] == ["large", "main"]
 
 
 def test_secret_of_a_token_is_not_printed(db: hedgerow.Client) -> None:

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * the node prints another one.
  */
 public final class OneTimeCodes {
-    static final Duration VALID = Duration.ofMinutes(10);
+    public static final Duration VALID = Duration.ofMinutes(10);
 
     private static final int CODES_MAX = 16;
     private static final int BYTES = 16;

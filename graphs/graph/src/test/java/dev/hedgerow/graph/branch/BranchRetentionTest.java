@@ -3,6 +3,7 @@ package dev.hedgerow.graph.branch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.SourceLocation;
@@ -25,8 +26,10 @@ import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,6 +148,26 @@ final class BranchRetentionTest {
         List.of("fork", "dev").forEach(graph::deleteBranch);
         store.collect();
         assertGone(base);
+    }
+
+    /** Allocation stands for work. */
+    @Test
+    void branchCostsTheSameBesideManyMergedOnes() {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        var bytes = new ArrayList<Long>();
+        for (int i = 0; i < 300; i++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
+            for (String name : List.of("kept" + i, "deleted")) {
+                graph.createBranch(CreateBranch.of(name, "ann"), new Branch.Quota(1_000, 1_000));
+                age(name, "ann", name.equals("deleted") ? -i : i + 1);
+                assertThat(graph.merge(MergeRequest.of(name, Branch.MAIN, "ann")))
+                        .isInstanceOf(MergeOutcome.Merged.class);
+            }
+            graph.deleteBranch("deleted");
+            bytes.add(threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        assertThat(Collections.min(bytes.subList(290, 300)))
+                .isLessThan(2 * Collections.min(bytes.subList(10, 20)));
     }
 
     @Test

@@ -322,4 +322,31 @@ final class CommandLineTest {
                 fleet reconcile --apply
                 """);
     }
+
+    @Test
+    void rulesMergeAndReviewersLeaveOut() {
+        script(
+                """
+                graph create desk
+                rule merge desk main --rows 1 => exit .*protect 'main' first
+                branch protect desk main
+                rule merge desk main --rows 1 --label Fact => 1 rows, 0 deletions; in an hour 100 and 0; only Fact
+                rule lifetime desk agent/ --ttl 7d --delete-on-merge => 7d after the last commit; deleted by its merge
+                rule caption desk Fact text => caption +Fact +text
+                rule caption desk Fact text --off => exit .*either
+                branch create desk agent/a --ttl 1h
+                branch list desk => agent/a .*, or with its merge
+                query desk@agent/a `CREATE (:Fact {text: 'bad', n: 1})-[:ABOUT]->(:Fact {text: 'good'})`
+                review open desk agent/a => (?<rv>rv_\\w+).*It waits for a person. Rows changed by it: 3
+                review show desk %rv => (?<bad>\\w+)  \\+ Fact "bad".*(?<good>\\w{12})  \\+ Fact "good".*--if-from (?<seen>\\w+)
+                review changes desk %rv %bad => \\+ n: 1.*-ABOUT->
+                review changes desk %rv --label ABOUT => \\A[^~]*"bad"
+                review leave-out desk %rv %good --if-from %seen => exit .*-ABOUT->.*--with-dependents
+                review leave-out desk %rv %bad --if-from %seen --reason wrong => Left out 2 rows.*--if-from (?<rest>\\w+)
+                review merge desk %rv --if-from %rest
+                review show desk %rv => left out 2 rows: wrong.*merged by admin as co_.*\\+ Fact "good"
+                rule merge desk main --off => \\ARULE[^\\n]*\\nlifetime
+                graph delete desk --yes
+                """);
+    }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -143,6 +144,69 @@ final class GraphRulesTest {
                         "CREATE (:Fact), (:Fact)", "the last hour: 4, and the rule allows 3")
                 .forEach((cypher, reason) -> assertThat(ask(branch(cypher))).contains(reason));
         assertThat(count("(:Fact)")).isOne();
+    }
+
+    private JsonNode tool(String tool, Map<String, ?> arguments) {
+        var all = new HashMap<String, Object>(arguments);
+        all.put("graph", name);
+        var call =
+                Map.of(
+                        "jsonrpc",
+                        "2.0",
+                        "id",
+                        1,
+                        "method",
+                        "tools/call",
+                        "params",
+                        Map.of("name", tool, "arguments", all));
+        JsonNode result =
+                ok(server.ask(
+                                agent,
+                                "POST",
+                                "/mcp",
+                                call,
+                                Map.of("Accept", "application/json, text/event-stream")))
+                        .json()
+                        .get("result");
+        assertThat(result.path("isError").asBoolean(false)).as(result.toString()).isFalse();
+        return result.get("structuredContent");
+    }
+
+    @Test
+    void agentLearnsOverMcpWhatWasMergedAlsoWhenItAsksAgain() {
+        rules("merges", "main", Map.of("rows", 5));
+        var _ = tool("start_branch", Map.of("name", "agent/a", "delete_on_merge", true));
+        String vector = "MATCH (f:Fact) SET f.e = [i IN range(1, 1536) | rand()]";
+        String late = branch(vector);
+        ok(write("agent/a", vector));
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(tool("merge", Map.of("from", "agent/a")).get("merged").asBoolean()).isTrue();
+        }
+        assertThat(tool("preview_merge", Map.of("from", late)).toString())
+                .contains("vector(1536)")
+                .hasSizeLessThan(2_000);
+        String review =
+                tool(
+                                "merge",
+                                Map.of(
+                                        "from",
+                                        branch("UNWIND range(1, 22) AS i CREATE (:Fact {id: i})")))
+                        .get("review")
+                        .asString();
+        String changes = tool("reviews", Map.of("review", review)).get("changes").asString();
+        assertThat(changes).contains("+ 22 Fact created");
+        assertThat(
+                        tool(
+                                        "reviews",
+                                        Map.of(
+                                                "review",
+                                                review,
+                                                "group",
+                                                changes.split("[ :]", -1)[1]))
+                                .get("changes")
+                                .asString())
+                .hasLineCount(22);
     }
 
     @Test
