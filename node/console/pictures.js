@@ -56,7 +56,7 @@ function loadFlights() {
 
 /** The review of the third agent of `hedgerow demo --agent`, as it was before the person decided. */
 function proposeAgain() {
-    const reviews = JSON.parse(hedgerow("review", "list", "memory", "--all", "--json"));
+    const reviews = JSON.parse(hedgerow("review", "list", "memory", "--all", "-o", "json"));
     const undo = hedgerow("review", "undo", "memory", reviews.find((each) => each.from === "agent/finch").id);
     hedgerow("review", "merge", "memory", undo.match(/rv_\w+$/m)[0]);
     const token = hedgerow("token", "create", "finch", "--right", "write", "--branches", "agent/").match(/hg_\S+/)[0];
@@ -83,7 +83,7 @@ async function photograph(browser, link, review) {
     await page.waitForTimeout(8_000);
     await save("console.png");
 
-    await page.setViewportSize({ width: 1440, height: 700 });
+    await page.setViewportSize({ width: 1440, height: 750 });
     await open(`/g/memory/reviews/${review}`);
     await page.getByText("as PDF by e-mail").first().waitFor();
     await page.locator(".small-drawing").waitFor();

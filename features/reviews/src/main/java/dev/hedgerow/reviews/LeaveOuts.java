@@ -77,7 +77,8 @@ final class LeaveOuts {
      * @throws HedgerowException FORBIDDEN; PRECONDITION_FAILED; WRONG_STATE; ROWS_INVALID if an old
      *     value is taken now
      */
-    Trimmed leaveOut(Principal principal, String name, String id, LeaveOut request) {
+    Trimmed leaveOut(
+            Principal principal, String name, String id, LeaveOut request, Optional<String> key) {
         Graph graph = core.authorizer().graph(principal, AccessLevel.WRITE, "leave out rows", name);
         Review review = reviews.find(graph, id);
         var _ = core.authorizer().branch(principal, "leave out rows", name, review.into());
@@ -89,6 +90,11 @@ final class LeaveOuts {
         }
         CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
         String digest = ChangedRow.id(principal.token() + request);
+        // the key only binds the request, whose repetition finds its note
+        var _ =
+                core.once()
+                        .of(graph.id())
+                        .execute(principal, key, "leave out %s %s".formatted(id, request), _ -> "");
         Optional<LeftOut> earlier =
                 core.store().transact(tx -> ReviewNotes.leftOut(tx, graph.id(), id, head, digest));
         if (earlier.isPresent()) {

@@ -74,7 +74,8 @@ final class ReviewRoutes {
                                                 call.principal(),
                                                 request.graph(),
                                                 request.review(),
-                                                request.body()))
+                                                request.body(),
+                                                call.key()))
                         .needs(AccessLevel.WRITE, "leave out rows"),
                 Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
                 Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)

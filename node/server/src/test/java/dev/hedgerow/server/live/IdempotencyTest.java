@@ -283,6 +283,7 @@ class IdempotencyTest {
         writes.put(
                 review + "/undo",
                 new Write(other + "/undo", "", towns + "/reviews/" + merged + "/undo", ""));
+        putRules(writes, towns);
         writes.put(review + "/close", new Write(one + "/close", "", other + "/close", ""));
         String query = towns + "/queries/q";
         put(
@@ -582,5 +583,33 @@ class IdempotencyTest {
                 "/v1/provider/operations",
                 Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "a"),
                 Map.of("kind", "delete-snapshot", "target", volume.value(), "snapshot", "b"));
+    }
+
+    private void putRules(Map<String, Write> writes, String towns) {
+        String graph = "POST /v1/graphs/{graph}";
+        put(
+                writes,
+                graph + "/rules",
+                towns + "/rules",
+                Map.of("captions", Map.of("A", "a")),
+                Map.of("captions", Map.of("A", "b")));
+        server.post(towns + "/branches", Map.of("name", "trimmed"));
+        String seen =
+                server.post(
+                                towns + "/query",
+                                Map.of("at", "trimmed", "cypher", "CREATE (:Town {name: 'Trim'})"))
+                        .text("commit");
+        String review =
+                towns
+                        + "/reviews/"
+                        + server.post(towns + "/reviews", Map.of("from", "trimmed")).text("id");
+        List<String> ids =
+                List.of(server.get(review + "/groups").json().at("/groups/0/id").asString());
+        put(
+                writes,
+                graph + "/reviews/{review}/leave-out",
+                review + "/leave-out",
+                Map.of("ids", ids, "ifFrom", seen),
+                Map.of("ids", ids, "ifFrom", seen, "reason", "b"));
     }
 }

@@ -62,10 +62,13 @@ final class OpenGraphTest {
             assertThat(text(rows(server, "dev", "MATCH (n {x: 1}) RETURN n").at("/0/0/labels")))
                     .isEqualTo("[]");
             assertThat(diff.get("changes"))
-                    .extracting(change -> text(change.get("entity")) + text(change.get("data")))
+                    .extracting(change ->
+                            change.at("/view/subject").asString()
+                                    + text(change.path("entity"))
+                                    + text(change.get("data")))
                     .containsExactly(
-                            "{caption:P {name: Ida},labelsBefore:[P,Q],labels:[P]}{name:Ida}",
-                            "{caption:P {name: Ida} -[KNOWS]-> P {name: Bob}}{since:{$date:2020-01-01}}");
+                            "P \"Ida\"{labelsBefore:[P,Q],labels:[P]}{name:Ida}",
+                            "P \"Ida\" -KNOWS-> P \"Bob\"{since:{$date:2020-01-01}}");
             assertThat(text(schema.get("counts"))).isEqualTo("{P:2,KNOWS:1}");
             assertThat(text(schema.at("/edges/0/properties")))
                     .isEqualTo("[{name:since,type:Date,nullable:true}]");

@@ -346,6 +346,18 @@ class OpenapiLiveTest {
             recorded("listReviews", server.get(graph + "/reviews?state=returned"));
             recorded("showReview", server.get(review));
             recorded("listReviewChanges", server.get(review + "/changes"));
+            recorded("listReviewGroups", server.get(review + "/groups"));
+            recorded(
+                    "leaveOut",
+                    server.post(
+                            review + "/leave-out",
+                            Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000")));
+            recorded(
+                    "changeRules",
+                    server.post(
+                            graph + "/rules",
+                            Map.of("lifetimes", Map.of("x/", Map.of("deleteOnMerge", true)))));
+            recorded("showRules", server.get(graph + "/rules"));
             recorded("listReviewConflicts", server.get(review + "/conflicts"));
             var decision = Map.of("conflict", "Town[D].people", "digest", "x", "take", "ours");
             var decisions = Map.of("resolutions", List.of(decision));

@@ -47,6 +47,9 @@ final class Requests {
         bodies.put(graph + "/merge/unify", Map.of("from", "agent/one"));
         bodies.put(graph + "/reviews", Map.of("from", "agent/one"));
         String review = graph + "/reviews/{review}";
+        bodies.put(
+                review + "/leave-out", Map.of("ids", List.of("a"), "ifFrom", "co_038mfte1n6000"));
+        bodies.put(graph + "/rules", Map.of("captions", Map.of("Town", "name")));
         bodies.put(review + "/close", "");
         bodies.put(review + "/undo", "");
         bodies.put(review + "/merge", Map.of());
