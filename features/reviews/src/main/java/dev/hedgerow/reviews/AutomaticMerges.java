@@ -15,6 +15,7 @@ import dev.hedgerow.reviews.ReviewNotes.Rule;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -141,21 +142,13 @@ public final class AutomaticMerges {
                                                 review.into(),
                                                 rule.perReview().rows(),
                                                 rule.perReview().deletions()))
-                        .inCommit(tx -> {
-                            var _ = requireUntouched(tx, graph, review, rule);
-                            Amount own = Objects.requireNonNull(amount.get());
-                            Amount used =
-                                    ReviewNotes.use(
-                                            tx,
-                                            graph.id(),
-                                            review.into(),
-                                            own,
-                                            core.environment().clock().instant());
-                            requireWithin(
-                                    own.deletions() == 0 ? new Amount(used.rows(), 0) : used,
-                                    rule.perHour(),
-                                    "by it and the merges of the last hour");
-                        });
+                        .inCommit(tx ->
+                                charge(
+                                        tx,
+                                        graph,
+                                        review,
+                                        rule,
+                                        Objects.requireNonNull(amount.get())));
         MergeOutcome outcome =
                 merges.checked(
                         principal,
@@ -184,6 +177,18 @@ public final class AutomaticMerges {
         return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate
                 ? Optional.empty()
                 : Optional.of("It cannot be merged as it is");
+    }
+
+    private void charge(Transaction tx, Graph graph, Review review, Rule rule, Amount own) {
+        var _ = requireUntouched(tx, graph, review, rule);
+
+        Amount used =
+                ReviewNotes.use(
+                        tx, graph.id(), review.into(), own, core.environment().clock().instant());
+        requireWithin(
+                own.deletions() == 0 ? new Amount(used.rows(), 0) : used,
+                rule.perHour(),
+                "by it and the merges of the last hour");
     }
 
     private static Review requireUntouched(Reader reader, Graph graph, Review review, Rule rule) {

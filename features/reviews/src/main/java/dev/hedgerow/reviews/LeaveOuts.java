@@ -83,20 +83,23 @@ final class LeaveOuts {
         Review review = reviews.find(graph, id);
         var _ = core.authorizer().branch(principal, "leave out rows", name, review.into());
         core.authorizer().checkStorage(principal);
-        String reason = request.reason().orElse("").strip();
-        ReviewUseCases.limit("reason", reason, ReviewUseCases.MESSAGE_MAX);
+        ReviewUseCases.limit(
+                "reason", request.reason().orElse("").strip(), ReviewUseCases.MESSAGE_MAX);
         if (request.ids().isEmpty() || request.ids().size() > IDS_MAX) {
             throw Call.invalid("Give 1 to %,d ids of rows or groups".formatted(IDS_MAX));
         }
         CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
-        String digest = ChangedRow.id(principal.token() + request);
+
         // the key only binds the request, whose repetition finds its note
         var _ =
                 core.once()
                         .of(graph.id())
                         .execute(principal, key, "leave out %s %s".formatted(id, request), _ -> "");
         Optional<LeftOut> earlier =
-                core.store().transact(tx -> ReviewNotes.leftOut(tx, graph.id(), id, head, digest));
+                core.store()
+                        .transact(tx ->
+                                ReviewNotes.leftOut(
+                                        tx, graph.id(), id, head, digest(principal, request)));
         if (earlier.isPresent()) {
             return new Trimmed(
                     Optional.of(earlier.get().commit()), earlier.get().rows(), 0, List.of());
@@ -125,6 +128,19 @@ final class LeaveOuts {
             return new Trimmed(
                     Optional.empty(), plan.rows(), plan.dependents(), plan.dependentLines());
         }
+        return commit(principal, graph, review, base, request, plan);
+    }
+
+    private Trimmed commit(
+            Principal principal,
+            Graph graph,
+            Review review,
+            ViewAddress base,
+            LeaveOut request,
+            Plan plan) {
+        String id = review.id();
+        String reason = request.reason().orElse("").strip();
+        CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
         var left =
                 new LeftOut(
                         principal.actor(),
@@ -138,7 +154,8 @@ final class LeaveOuts {
                         plan.keys(),
                         tx -> {
                             var _ = requireChangeable(tx, principal, graph, id);
-                            ReviewNotes.putLeftOut(tx, graph.id(), id, head, left, digest);
+                            ReviewNotes.putLeftOut(
+                                    tx, graph.id(), id, head, left, digest(principal, request));
                             ReviewNotes.hold(
                                     tx, graph.id(), review.from(), Optional.of(principal.actor()));
                             events.emit(
@@ -180,6 +197,10 @@ final class LeaveOuts {
                 plan.rows(),
                 plan.dependents(),
                 plan.dependentLines());
+    }
+
+    private static String digest(Principal principal, LeaveOut request) {
+        return ChangedRow.id(principal.token() + request);
     }
 
     private static Review requireChangeable(
@@ -264,17 +285,8 @@ final class LeaveOuts {
                             .toList();
             int count = keys.size();
             if (source.schema().isOpen()) {
-                // the change of a row's identity has retired its id
-                for (EntityKey key : List.copyOf(keys)) {
-                    List<Object> own =
-                            switch (key) {
-                                case EntityKey.NodeKey node -> node.key();
-                                case EntityKey.EdgeKey edge -> edge.key();
-                            };
-                    if (own.getLast() instanceof UUID id) {
-                        keys.add(EntityKey.NodeKey.of(OpenRow.RETIRED, id));
-                    }
-                }
+
+                addRetiredIds(keys);
             }
             return new Plan(
                     keys,
@@ -283,6 +295,20 @@ final class LeaveOuts {
                     lines.subList(
                             lines.size() - Math.min(count - selected, LINES_MAX), lines.size()),
                     lines.stream().limit(LINES_MAX).toList());
+        }
+    }
+
+    /** The change of a row's identity has retired its id. */
+    private static void addRetiredIds(Set<EntityKey> keys) {
+        for (EntityKey key : List.copyOf(keys)) {
+            List<Object> own =
+                    switch (key) {
+                        case EntityKey.NodeKey node -> node.key();
+                        case EntityKey.EdgeKey edge -> edge.key();
+                    };
+            if (own.getLast() instanceof UUID id) {
+                keys.add(EntityKey.NodeKey.of(OpenRow.RETIRED, id));
+            }
         }
     }
 

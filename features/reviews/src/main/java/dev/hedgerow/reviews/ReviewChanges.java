@@ -244,23 +244,24 @@ final class ReviewChanges {
                                             .map(id -> index.select(List.of(id)))
                                             .orElse(index.rows().get()),
                                     selection);
-                    var changes = new ArrayList<History.Change>();
-                    Optional<Key> last = Optional.empty();
-                    for (long bytes = 0;
-                            rest.hasNext()
-                                    && changes.size() < selection.limit()
-                                    && bytes < PAGE_BYTES; ) {
-                        Row row = rest.next();
-                        changes.add(opened.show(row));
-                        bytes += row.bytes();
-                        last = Optional.of(row.position());
-                    }
-                    return diff(
-                            graph,
-                            index.preview(),
-                            changes,
-                            last.filter(_ -> rest.hasNext()).map(Difference.Selection::textOf));
+                    return page(graph, opened, rest, selection.limit());
                 });
+    }
+
+    private static History.Diff page(Graph graph, Opened opened, Iterator<Row> rest, int limit) {
+        var changes = new ArrayList<History.Change>();
+        Optional<Key> last = Optional.empty();
+        for (long bytes = 0; rest.hasNext() && changes.size() < limit && bytes < PAGE_BYTES; ) {
+            Row row = rest.next();
+            changes.add(opened.show(row));
+            bytes += row.bytes();
+            last = Optional.of(row.position());
+        }
+        return diff(
+                graph,
+                opened.index().preview(),
+                changes,
+                last.filter(_ -> rest.hasNext()).map(Difference.Selection::textOf));
     }
 
     private static Iterator<Row> selected(

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,25 +102,8 @@ final class RuleRoutes {
                                 tx -> {
                                     body.merges()
                                             .orElse(Map.of())
-                                            .forEach((branch, rule) -> {
-                                                if (rule != null
-                                                        && graph.findBranch(tx, name(branch))
-                                                                .filter(each ->
-                                                                        each.rules().isProtected())
-                                                                .isEmpty()) {
-                                                    throw HedgerowException.of(
-                                                            Failure.WRONG_STATE,
-                                                            "Only a protected branch has a rule for merges: protect '%s' first"
-                                                                    .formatted(branch));
-                                                }
-                                                ReviewNotes.putRule(
-                                                        tx,
-                                                        graph.id(),
-                                                        name(branch),
-                                                        Optional.ofNullable(rule)
-                                                                .map(each ->
-                                                                        rule(each, principal)));
-                                            });
+                                            .forEach((branch, rule) ->
+                                                    putRule(tx, graph, branch, rule, principal));
                                     body.lifetimes()
                                             .orElse(Map.of())
                                             .forEach((prefix, lifetime) -> {
@@ -156,6 +140,28 @@ final class RuleRoutes {
                                     return "";
                                 });
         return show(call, new OfGraph(request.graph()));
+    }
+
+    private static void putRule(
+            Transaction tx,
+            Graph graph,
+            String branch,
+            @Nullable MergeRule rule,
+            Principal principal) {
+        if (rule != null
+                && graph.findBranch(tx, name(branch))
+                        .filter(each -> each.rules().isProtected())
+                        .isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "Only a protected branch has a rule for merges: protect '%s' first"
+                            .formatted(branch));
+        }
+        ReviewNotes.putRule(
+                tx,
+                graph.id(),
+                name(branch),
+                Optional.ofNullable(rule).map(each -> rule(each, principal)));
     }
 
     private static String name(@Nullable String name) {

@@ -158,7 +158,8 @@ class McpTest {
         call(agent, "write", "branch", "agent/move", "cypher", move);
 
         JsonNode preview = content(call(agent, "preview_merge", "from", "agent/move"));
-        assertThat(preview.at("/changes/0/before/city").asString()).isEqualTo("Bonn");
+        assertThat(preview.at("/changes/0/details").asString())
+                .isEqualTo("city: \"Bonn\" → \"Köln\"");
         JsonNode merge =
                 content(call(agent, "merge", "from", "agent/move", "message", "ann has moved"));
         assertThat(merge.path("merged").asBoolean()).isFalse();
@@ -166,7 +167,7 @@ class McpTest {
         Review review = graph.review(merge.path("review").asString());
         assertThat(merge.path("link").asString())
                 .isEqualTo("%s/g/%s/reviews/%s".formatted(node.url(), name, review.id()));
-        assertThat(preview.at("/changes/0/data").propertyNames()).containsExactly("city");
+
         assertThat(review.author()).isEqualTo("robin");
         assertThat(review.message()).isEqualTo("ann has moved");
         graph.returnReview(review.id(), "when?");

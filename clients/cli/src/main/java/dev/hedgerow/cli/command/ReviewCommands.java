@@ -153,16 +153,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         preview(review, effect, groups, conflicts),
                         () -> changes.printFirst(groups));
         printDecisions(conflicts);
-        list("The merge changes the checks: ", effect.changedChecks());
-        list(
-                "The result fails the checks: ",
-                effect.failedChecks().stream()
-                        .filter(name -> !effect.checksNotRun().containsKey(name))
-                        .toList());
-        effect.checksNotRun()
-                .forEach((name, reason) ->
-                        session.print("The check %s could not run: %s".formatted(name, reason)));
-        list("These saved queries would fail: ", effect.brokenQueries());
+        printChecks(effect);
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
@@ -175,6 +166,19 @@ public final class ReviewCommands implements PlainCommand.Group {
             session.print(nextStep(review, effect));
         }
         return 0;
+    }
+
+    private void printChecks(Review.Effect effect) {
+        list("The merge changes the checks: ", effect.changedChecks());
+        list(
+                "The result fails the checks: ",
+                effect.failedChecks().stream()
+                        .filter(name -> !effect.checksNotRun().containsKey(name))
+                        .toList());
+        effect.checksNotRun()
+                .forEach((name, reason) ->
+                        session.print("The check %s could not run: %s".formatted(name, reason)));
+        list("These saved queries would fail: ", effect.brokenQueries());
     }
 
     private void list(String title, List<String> names) {

@@ -18,9 +18,13 @@ class RowCommandsTest {
     private static final String CHANGES =
             """
             [{"op": "update", "type": "Customer", "key": "C1",
-              "before": {"id": "C1", "country": "DE"}, "data": {"id": "C1", "country": "CH"}},
+              "before": {"id": "C1", "country": "DE"}, "data": {"id": "C1", "country": "CH"},
+              "view": {"id": "1", "label": "Customer", "nodes": [], "fields": [],
+                       "subject": "Customer C1", "details": "country: DE → CH"}},
              {"op": "delete", "type": "Customer", "key": "C2",
-              "before": {"id": "C2", "country": "FR"}}]\
+              "before": {"id": "C2", "country": "FR"},
+              "view": {"id": "2", "label": "Customer", "nodes": [], "fields": [],
+                       "subject": "Customer C2", "details": "country: FR"}}]\
             """;
 
     @TempDir Path folder;

@@ -10,15 +10,12 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
-import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -39,33 +36,13 @@ import java.util.TreeSet;
 public final class BranchRetention {
     private BranchRetention() {}
 
-    /** The named and the detached branches and the tags, by number. */
-    public static Map<Long, BranchRecord> retained(Reader reader, GraphId graph) {
-        var branches = new TreeMap<Long, BranchRecord>();
-        BranchRecord.named(reader, graph).forEach(branch -> branches.put(branch.number(), branch));
-        for (Entry entry : reader.stream(GraphKeys.detachedBranches(graph))) {
-            var branch = decodeDetached(entry);
-            branches.put(branch.number(), branch);
-        }
-        return branches;
-    }
-
-    static Optional<BranchRecord> detached(Reader reader, GraphId graph, long number) {
-        return reader.get(GraphKeys.detachedBranch(graph, number))
-                .map(BranchRetention::decodeDetached);
-    }
-
-    private static BranchRecord decodeDetached(Entry entry) {
-        return BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
-    }
-
     /** The retained branches and tags that read the rows of this one. */
     public static List<BranchRecord> descendants(Transaction tx, GraphId graph, long number) {
         return number != BranchRecord.MAIN
                         && numbers(tx, new BranchKeys(graph, number).successors()).stream()
                                 .allMatch(each -> each == BranchRecord.MAIN)
                 ? List.of()
-                : retained(tx, graph).values().stream()
+                : RetainedBranches.readAll(tx, graph).values().stream()
                         .filter(each -> each.descendsFrom(number))
                         .toList();
     }
@@ -119,7 +96,7 @@ public final class BranchRetention {
         var open = new ArrayDeque<>(List.of(deleted.number()));
         while (!open.isEmpty()) {
             long number = open.pop();
-            Optional<BranchRecord> detached = detached(tx, graph, number);
+            Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
             if (detached.isEmpty()) {
                 continue;
             }

@@ -1,12 +1,15 @@
 package dev.hedgerow.graph.branch;
 
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,13 +39,13 @@ public final class RetainedBranches {
                 .findFirst()
                 .flatMap(each -> BranchRecord.find(reader, graph, each.name()))
                 .filter(found -> found.number() == number)
-                .or(() -> BranchRetention.detached(reader, graph, number))
+                .or(() -> detached(reader, graph, number))
                 .or(() -> Optional.ofNullable(all().get(number)));
     }
 
     private Map<Long, BranchRecord> all() {
         if (all == null) {
-            all = BranchRetention.retained(reader, graph);
+            all = readAll(reader, graph);
         }
         return all;
     }
@@ -52,5 +55,25 @@ public final class RetainedBranches {
         if (all != null) {
             all.remove(number);
         }
+    }
+
+    /** The named and the detached branches and the tags, by number. */
+    public static Map<Long, BranchRecord> readAll(Reader reader, GraphId graph) {
+        var branches = new TreeMap<Long, BranchRecord>();
+        BranchRecord.named(reader, graph).forEach(branch -> branches.put(branch.number(), branch));
+        for (Entry entry : reader.stream(GraphKeys.detachedBranches(graph))) {
+            var branch = decodeDetached(entry);
+            branches.put(branch.number(), branch);
+        }
+        return branches;
+    }
+
+    static Optional<BranchRecord> detached(Reader reader, GraphId graph, long number) {
+        return reader.get(GraphKeys.detachedBranch(graph, number))
+                .map(RetainedBranches::decodeDetached);
+    }
+
+    private static BranchRecord decodeDetached(Entry entry) {
+        return BranchRecord.decode(entry.tuple().string(0), entry.tuple().tuple(1));
     }
 }

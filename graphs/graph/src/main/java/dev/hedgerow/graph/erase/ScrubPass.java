@@ -1,6 +1,6 @@
 package dev.hedgerow.graph.erase;
 
-import dev.hedgerow.graph.branch.BranchRetention;
+import dev.hedgerow.graph.branch.RetainedBranches;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.BranchRecord;
@@ -65,7 +65,7 @@ final class ScrubPass {
         Map<Long, BranchRecord> retained;
         try (var now = graph.store().snapshot()) {
             branches = GraphKeys.branchCount(now, graph.id());
-            retained = BranchRetention.retained(now, graph.id());
+            retained = RetainedBranches.readAll(now, graph.id());
         }
         for (long number = 0; number < branches; number++) {
             var space = new BranchKeys(graph.id(), number);

@@ -301,7 +301,7 @@ public final class MergeBase {
                             inherited.merge(branch, seen, (a, b) -> a.isAfter(b) ? a : b));
         }
         if (!inherited.isEmpty()) {
-            inherited.keySet().retainAll(BranchRetention.retained(tx.snapshot(), graph).keySet());
+            inherited.keySet().retainAll(RetainedBranches.readAll(tx.snapshot(), graph).keySet());
         }
         var space = new BranchKeys(graph, fresh.number());
         inherited.forEach(

@@ -597,7 +597,7 @@ class IdempotencyTest {
         String seen =
                 server.post(
                                 towns + "/query",
-                                Map.of("at", "trimmed", "cypher", "CREATE (:Town {name: 'Trim'})"))
+                                Map.of("at", "trimmed", "cypher", "CREATE (:Town {code: 'Trim'})"))
                         .text("commit");
         String review =
                 towns
