@@ -20,7 +20,7 @@ WITHOUT_METHOD = {
     "for the console": "beginSession endSession checkQuery compare slowQueries",
     "for nodes that join a cluster": "joinCluster",
     "an operator's task, which has a command": """
-        changeBranch changeLeader changeRetention checksumMember createJoinToken listInstances
+        changeLeader changeRetention checksumMember createJoinToken listInstances
         listRanges listVolumes moveRange removeMember renameGraph retryOperation showLock version
     """,
     "programs use tables through boto3": "useTables createKey listKeys revokeKey",

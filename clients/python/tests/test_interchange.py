@@ -42,7 +42,7 @@ def test_branch_is_merged_at_the_end_and_discarded_by_an_exception(shop: hedgero
     with shop.branch(message="Ada") as draft:
         draft.load({"Customer": [{"id_": "ada"}]})
         shop.query("CREATE (:Customer {id_: 'bob'})")
-        assert [str(each) for each in draft.diff().changes] == ["insert Customer ada"]
+        assert [str(each) for each in draft.diff().changes] == ['insert Customer "ada"']
         assert shop.query(NAMES).column("id") == ["bob"]
     with pytest.raises(hedgerow.QueryError), shop.branch() as failed:  # noqa: PT012
         failed.query("CREATE (:Customer {id_: 'cy'})")

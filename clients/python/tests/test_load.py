@@ -54,7 +54,7 @@ def test_modes(shop: Graph) -> None:
 
     preview = shop.load({"Customer": [{"id_": "a", "visits": 2}]}, mode="sync", preview=True)
     assert preview.preview
-    assert {str(change) for change in preview.diff} == {"update Customer a", "delete Customer b"}
+    assert set(map(str, preview.diff)) == {'update Customer "a"', 'delete Customer "b"'}
     assert "visits: 1 → 2" in str(preview._repr_html_())
     with pytest.raises(hedgerow.InvalidDataError, match="exists already"):
         shop.load({"Customer": [{"id_": "a"}]}, mode="insert")

@@ -222,7 +222,7 @@ export const Bar = ({ children, actions }: { children?: ReactNode; actions?: Rea
     <div className="bar">
         {children}
         <span className="space" />
-        <button type="button" className="find" aria-label="Find or run" onClick={openFind}>
+        <button type="button" className="find" onClick={openFind}>
             <Search />
             <span>Find or run</span>
             <kbd>Ctrl K</kbd>

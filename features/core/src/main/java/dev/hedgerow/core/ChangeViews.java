@@ -49,8 +49,8 @@ public final class ChangeViews {
                                         ChangedRow.value(row.before(), name),
                                         ChangedRow.value(row.after(), name))));
         fields.sort(
-                Comparator.comparing((Field field) -> KINDS.indexOf(field.kind()))
-                        .thenComparing(field ->
+                Comparator.comparingInt((Field field) -> KINDS.indexOf(field.kind()))
+                        .thenComparingInt(field ->
                                 field.kind().equals("text")
                                         ? -field.after().or(field::before).orElseThrow().length()
                                         : 0));

@@ -60,7 +60,7 @@ final class ChangeGroups {
         }
         var alike =
                 new TreeMap<Signature, List<List<Row>>>(
-                        Comparator.comparing((Signature each) -> ORDER.indexOf(each.kind()))
+                        Comparator.comparingInt((Signature each) -> ORDER.indexOf(each.kind()))
                                 .thenComparing(Signature::isEdge)
                                 .thenComparing(Signature::label)
                                 .thenComparing(Signature::effect));

@@ -149,6 +149,8 @@ final class LeaveOuts {
                         reason,
                         plan.rows(),
                         plan.lines());
+        Map<String, String> subject =
+                Map.of("review", id, "from", review.from(), "into", review.into());
         var part =
                 new RevertTo.Part(
                         plan.keys(),
@@ -158,17 +160,7 @@ final class LeaveOuts {
                                     tx, graph.id(), id, head, left, digest(principal, request));
                             ReviewNotes.hold(
                                     tx, graph.id(), review.from(), Optional.of(principal.actor()));
-                            events.emit(
-                                    tx,
-                                    graph.id(),
-                                    EventType.REVIEW_TRIMMED,
-                                    Map.of(
-                                            "review",
-                                            id,
-                                            "from",
-                                            review.from(),
-                                            "into",
-                                            review.into()));
+                            events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
                         });
         // under another name, so that the reviewer is no author and may still merge
         var revert =

@@ -69,6 +69,7 @@ final class ReviewGroupsTest {
         return ok(server.post(graph + path, body)).json();
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private JsonNode run(String at, String cypher, Object... values) {
         return post("/query", Map.of("at", at, "cypher", cypher.formatted(values))).get("rows");
     }
