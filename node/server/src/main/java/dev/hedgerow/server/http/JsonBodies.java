@@ -2,6 +2,7 @@ package dev.hedgerow.server.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.Query;
+import dev.hedgerow.core.rest.ParameterReader;
 import dev.hedgerow.core.rest.RequiredFields;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
