@@ -130,7 +130,7 @@ async function branchesAndCommitsShowTheirChanges() {
     // the commit before the one of the grid
     await page.locator("summary").nth(1).click();
     await page.getByRole("button", { name: "Revert to here" }).click();
-    await page.getByText("deleted Client").or(page.getByText("new Client")).first().waitFor();
+    await page.getByRole("dialog").locator(".change-row", { hasText: "Client" }).first().waitFor();
     await page.getByRole("button", { name: "Open a review" }).click();
     await page.getByRole("button", { name: /Merge \d changes/ }).waitFor();
 }

@@ -59,6 +59,7 @@ for (const name of ["prices", "fixes"]) {
     await api("POST", `${MUSIC}/branches`, { name });
 }
 await write("prices", "Raise prices", "MATCH (t:Track) WHERE t.id <= 15 SET t.price = 1.29");
+await write("prices", "Pay more", "MATCH (e:Employee) WHERE e.id <= 20 SET e.price = 2.5");
 await write("main", "Sale", "MATCH (t:Track {id: 20}) SET t.price = 0.49");
 await write("fixes", "Free track", "MATCH (t:Track {id: 21}) SET t.price = 0.0");
 await api("POST", `${MUSIC}/merge`, { from: "fixes", message: "Merge the fixes" });
@@ -110,11 +111,14 @@ await step("the grid shows types and relationships", async () => {
 
 await step("a review groups equal changes, names the ends of edges and marks what a deletion would lose", async () => {
     await page.goto(link(`/g/music/reviews/${review.id}`));
-    await page.locator(".change-group", { hasText: "15 × Track" }).getByText("price 0.99 → 1.29").waitFor();
-    await page.getByText(/Playlist number 5,.* → Track number 5,/).waitFor();
+    await page
+        .locator(".change-group", { hasText: /0.99 → 2.5 on 20 Employee/ })
+        .getByText("Show 17 more")
+        .waitFor();
+    await page.getByRole("button", { name: /^Playlist Playlist number 5,.* to Track Track number 5,/ }).waitFor();
     assert.deepEqual(await page.locator(".row-values .changed code").allTextContents(), ["name"]);
     await page.getByRole("button", { name: "Next change" }).click();
-    await page.getByText("Change 2 of 16").waitFor();
+    await page.getByText("Change 2 of 19").waitFor();
     await page.getByRole("button", { name: "Draw G" }).click();
     const nodes = page.getByRole("dialog").locator("svg a");
     await nodes.nth(15).waitFor();

@@ -101,7 +101,7 @@ public final class HistoryCommands {
     }
 
     private void print(History.NodeHistory history) {
-        Table table = Table.of("AT", "BY", "CHANGE", "PROPERTIES", "COMMIT", "MESSAGE");
+        Table table = Table.of("AT", "BY", "CHANGE", "ROW", "PROPERTIES", "COMMIT", "MESSAGE");
         for (History.NodeChange commit : history.commits()) {
             print(table, "", commit);
             for (History.NodeChange merged : commit.merged()) {
@@ -122,6 +122,7 @@ public final class HistoryCommands {
                 branch + TextFormat.moment(Optional.of(commit.at())),
                 commit.actor(),
                 change.op(),
+                change.view().orElseThrow().subject(),
                 change.view().orElseThrow().details(),
                 commit.commit(),
                 commit.message());
