@@ -184,7 +184,7 @@ class McpTest {
         graph.mergeReview(review.id(), merging, _ -> {});
         assertThat(graph.review(review.id()).state()).isEqualTo("merged");
         JsonNode history = content(call(agent, "history", "type", "Person", "key", "ann"));
-        assertThat(history.at("/commits/0/changes/0/data/city").asString()).isEqualTo("Köln");
+        assertThat(history.at("/commits/0/changes/0/details").asString()).endsWith("\"Köln\"");
         assertThat(history.at("/commits/0/merged/0/actor").asString()).isEqualTo("robin");
     }
 
