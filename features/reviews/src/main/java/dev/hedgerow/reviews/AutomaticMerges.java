@@ -58,6 +58,7 @@ public final class AutomaticMerges {
         }
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private static void require(boolean holds, String otherwise, Object... values) {
         if (!holds) {
             throw new Declined(String.format(Locale.ROOT, otherwise, values));
