@@ -263,7 +263,8 @@ class UpdateLimitsTest {
         long before = CheckClock.used();
         var clock = new CheckClock(before + 2 * MEMORY);
         var writable = new WritableVersion(version, environment);
-        var limits = new QueryLimits(Duration.ofSeconds(10), MEMORY);
+        // the wall clock is not the subject: each check of a full heap costs a garbage collection
+        var limits = new QueryLimits(Duration.ofMinutes(5), MEMORY);
         clock.reset();
         try {
             PreparedQuery query = new Cypher(clock.environment()).prepare(text, version.data());
