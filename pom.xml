@@ -87,6 +87,7 @@
     <dep.snappy>1.1.10.8</dep.snappy>
     <dep.zstd>1.5.7-6</dep.zstd>
     <dep.jetty>12.1.15</dep.jetty>
+    <dep.titanium>2.0.0</dep.titanium>
     <dep.netty>4.2.22.Final</dep.netty>
     <dep.ratis>3.3.0</dep.ratis>
     <dep.ratis-thirdparty>1.1.0</dep.ratis-thirdparty>
@@ -132,6 +133,8 @@
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.5.252</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${dep.rocksdb}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>2.0.0.1</version></dependency>
+      <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-api</artifactId><version>${dep.titanium}</version></dependency>
+      <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-n-quads</artifactId><version>${dep.titanium}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>4.4.0</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-column</artifactId><version>${dep.parquet}</version></dependency>
       <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-common</artifactId><version>${dep.parquet}</version></dependency>

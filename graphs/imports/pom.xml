@@ -13,6 +13,8 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>schema</artifactId></dependency>
+    <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-api</artifactId></dependency>
+    <dependency><groupId>com.apicatalog</groupId><artifactId>titanium-rdf-n-quads</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

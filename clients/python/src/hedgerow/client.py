@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import os
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
 from types import TracebackType
-from typing import Any, Literal, TypeVar
+from typing import IO, Any, Literal, TypeVar
 
 from ._address import find
 from ._frames import Frame, write_records
@@ -24,6 +24,14 @@ from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
 _Client = TypeVar("_Client", bound="Client")
+
+
+def _files_in(given: Path) -> list[Path]:
+    """A file, or those of a directory and its subdirectories that are not hidden."""
+    if not given.is_dir():
+        return [given]
+    found = [*given.glob("[!._]*"), *given.glob("[!._]*/[!._]*")]
+    return sorted(each for each in found if each.is_file())
 
 
 class Client:
@@ -147,6 +155,43 @@ class Client:
         The node infers types, keys and relationships from the names of the frames and from their
         values. If the graph exists, the rows go to a new branch with a review.
         """
+
+        def contents() -> Iterator[tuple[str, IO[bytes]]]:
+            for table, data in frames.items():
+                with tempfile.TemporaryFile() as file:
+                    write_records(table, data, file)
+                    yield f"{table}.jsonl", file
+
+        return self._import(name, contents(), message or "Import frames", progress)
+
+    def import_files(
+        self,
+        name: str,
+        *files: str | os.PathLike[str],
+        message: str | None = None,
+        progress: bool | None = None,
+    ) -> Import:
+        """Makes a graph of files or directories, as ``hedgerow import`` does.
+
+        Tables are treated as by :meth:`import_frames`. Files that describe a graph, such as GML,
+        an edge list or a Cypher script, become a new open graph.
+        """
+        paths = [each for file in files for each in _files_in(Path(file))]
+        if not paths or len({each.name for each in paths}) < len(paths):
+            raise InvalidRequestError(
+                "An import needs files, each with a name of its own", code="invalid_request"
+            )
+
+        def contents() -> Iterator[tuple[str, IO[bytes]]]:
+            for each in paths:
+                with each.open("rb") as file:
+                    yield each.name, file
+
+        return self._import(name, contents(), message or "Import files", progress)
+
+    def _import(
+        self, name: str, files: Iterator[tuple[str, IO[bytes]]], message: str, progress: bool | None
+    ) -> Import:
         try:
             self.graph(name).info()
             exists = True
@@ -155,15 +200,12 @@ class Client:
         address = path("imports", new_key())
         choices = {"graph": name} if exists else {}
         try:
-            for table, data in frames.items():
-                with tempfile.TemporaryFile() as file:
-                    write_records(table, data, file)
-                    part = path("files", f"{table}.jsonl").removeprefix("/v1")
-                    self._transport.json(Call("PUT", address + part, choices, content=file))
-            proposal = self._transport.json(
-                Call("POST", address + "/proposal", choices, body=choices)
-            )
-            body = {"graph": name, "create": not exists, "message": message or "Import frames"}
+            for file, content in files:
+                part = path("files", file).removeprefix("/v1")
+                self._transport.json(Call("PUT", address + part, choices, content=content))
+            call = Call("POST", address + "/proposal", choices, body=choices)
+            proposal = await_written(call, self._transport, f"read {name}", progress)
+            body = {"graph": name, "create": not exists, "message": message}
             call = Call("POST", address + "/load", choices, body=body, key=new_key())
             loaded = await_written(call, self._transport, f"import {name}", progress)
             return build(Import, proposal | loaded)

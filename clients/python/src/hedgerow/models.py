@@ -382,6 +382,22 @@ class RowProblem:
 
 
 @dataclass(frozen=True, slots=True)
+class ImportedGraph:
+    """The open graph that some files describe, with the count of each label and type.
+
+    Attributes:
+        notes: What the graph keeps differently from the files.
+    """
+
+    format: str
+    nodes: int
+    relationships: int
+    labels: dict[str, int]
+    types: dict[str, int]
+    notes: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class Import:
     """The result of an import.
 
@@ -394,6 +410,7 @@ class Import:
     schema: str = ""
     problems: tuple[RowProblem, ...] = ()
     review: str | None = None
+    graph: ImportedGraph | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -125,7 +125,7 @@ def await_written(call: Call, transport: Transport, title: str, shown: bool | No
             for name, data in events(response):
                 if name == "progress":
                     bar.update(build(Progress, data))
-                elif name == "written":
+                elif name in ("written", "proposal"):
                     return data
                 elif name == "problem":
                     raise error_of(data, write=True, key=call.key)

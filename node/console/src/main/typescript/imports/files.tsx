@@ -5,8 +5,6 @@ import { useCaller } from "../base/data";
 import { Button } from "../base/parts";
 import { go } from "../base/place";
 
-const FORMATS = ".csv,.tsv,.jsonl,.ndjson,.json,.parquet,.pq,.graphml,.txt,.dat,.gz";
-
 let chosen: File[] = [];
 
 /** The files that the view imports. They stay until the import has ended, also while other views are open. */
@@ -79,7 +77,6 @@ export function ImportButton({
                 type="file"
                 multiple
                 hidden
-                accept={FORMATS}
                 aria-label={children}
                 onChange={(event) => {
                     take.current([...event.currentTarget.files!]);

@@ -12,6 +12,7 @@ import { openQueries } from "../query/tabs";
 import { ask } from "../query/run";
 import { Dialects, withDialect } from "./dialects";
 import { ImportButton, chosenFiles, forgetFiles } from "./files";
+import { GraphCard } from "./graph";
 import { Problems } from "./problems";
 import { type Choices, ImportRun, type Progress } from "./run";
 import { TableCard } from "./table";
@@ -21,7 +22,7 @@ const QUERIES = 3;
 
 const nameOf = (file: File | undefined): string =>
     (file?.name ?? "")
-        .replace(/\.(csv|tsv|jsonl|ndjson|json|parquet|pq|graphml)(\.gz)?$/i, "")
+        .replace(/\.[a-z]+(\.gz|\.zst)?$/i, "")
         .toLowerCase()
         .replace(/[^a-z0-9]+/g, "-")
         .replace(/^-|-$/g, "") || "graph";
@@ -56,7 +57,7 @@ function Running({ progress, cancel }: { progress: Progress; cancel: () => void 
 function NoFiles({ onFiles }: { onFiles: (files: Iterable<File>) => void }) {
     return (
         <section className="card drop-area">
-            <p>Drop CSV, JSON, Parquet or GraphML files here. You see what they become before anything is written.</p>
+            <p>Drop tables, graph files or Cypher scripts here. You see what they become before anything is written.</p>
             <ImportButton primary onFiles={onFiles}>
                 Choose files
             </ImportButton>
@@ -124,7 +125,9 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
     const [name, setName] = useState(nameOf(files[0]));
     const [loading, setLoading] = useState(false);
     const isTaken = graph === undefined && graphs.some((each) => each.name === name);
-    const rows = proposal?.tables.reduce((sum, each) => sum + each.rows, 0) ?? 0;
+    const rows = proposal?.graph
+        ? proposal.graph.nodes + proposal.graph.relationships
+        : (proposal?.tables.reduce((sum, each) => sum + each.rows, 0) ?? 0);
 
     const nodes = proposal?.tables.filter((each) => each.ends.length === 0 && each.key.length === 1) ?? [];
     const targets = [
@@ -175,7 +178,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
         <>
             {progress && <Running progress={progress} cancel={() => void cancel()} />}
             {error && <Failure error={error} retry={() => setChoices({ ...choices })} />}
-            {!loading && (
+            {!loading && !proposal?.graph && (
                 <Dialects
                     files={files}
                     choices={choices.files}
@@ -193,6 +196,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                             choose={(choice) => setChoices({ ...choices, ...choice })}
                         />
                     )}
+                    {proposal.graph && <GraphCard graph={proposal.graph} />}
                     {proposal.tables.map((table, index) => (
                         <TableCard
                             key={table.files.join()}
@@ -233,7 +237,7 @@ function Import({ files, graph }: { files: File[]; graph: string | undefined }) 
                         )}
                         <Button
                             primary
-                            disabled={name === "" || isTaken || progress !== null || rows === 0}
+                            disabled={name === "" || isTaken || progress !== null || (rows === 0 && !proposal.graph)}
                             onClick={() => void load()}
                         >
                             <Check /> {graph === undefined ? `Load ${plural(rows, "row")}` : "Review the changes"}

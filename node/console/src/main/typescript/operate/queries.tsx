@@ -1,9 +1,11 @@
-/** The queries that took most time on this node, with the plan of each. */
+/** The open transactions, and the queries that took most time on this node, with the plan of each. */
 import { useState } from "react";
+import { useMutation, useQuery } from "@tanstack/react-query";
 import { ChevronRight } from "lucide-react";
-import type { SlowQuery } from "../base/api";
+import type { RunningQueries, RunningQuery, SlowQuery } from "../base/api";
 import { count, milliseconds } from "../base/format";
-import { Chip, Link, Loaded, Segments, Time } from "../base/parts";
+import { request } from "../base/request";
+import { Button, Chip, Failure, Link, Loaded, Segments, Time } from "../base/parts";
 import { Page } from "../frame";
 import { type Page as Next, bytes, usePages } from "./data";
 import { DataTable, More } from "./table";
@@ -38,6 +40,54 @@ function Plan({ query }: { query: SlowQuery }) {
                 ))}
             </ol>
         </div>
+    );
+}
+
+function state({ cypher, idleMs, waitsFor }: RunningQuery) {
+    if (waitsFor.length > 0) {
+        return <Chip tone="bad">waits for {waitsFor.join(", ")}</Chip>;
+    }
+    return cypher ? "running" : `idle for ${milliseconds(idleMs)}`;
+}
+
+/** The open transactions of all members. It is hidden while there is none. */
+function Running() {
+    const open = useQuery({
+        queryKey: ["running"],
+        queryFn: () => request<RunningQueries>("GET", "/v1/queries"),
+        refetchInterval: 2000,
+    });
+    const cancel = useMutation({
+        mutationFn: (id: string) => request("DELETE", `/v1/queries/${encodeURIComponent(id)}`),
+        onSettled: () => open.refetch(),
+    });
+    const row = (query: RunningQuery) => ({
+        key: query.id,
+        cells: [
+            <code>{query.id}</code>,
+            query.graph,
+            query.actor,
+            <Time of={query.since} />,
+            state(query),
+            count(query.locks),
+            <code>{query.cypher}</code>,
+            <Button small disabled={cancel.isPending} onClick={() => cancel.mutate(query.id)}>
+                Cancel
+            </Button>,
+        ],
+    });
+    return (
+        <>
+            {cancel.error && <Failure error={cancel.error} />}
+            {open.data && open.data.queries.length > 0 && (
+                <DataTable
+                    label="Open transactions"
+                    head={["Transaction", "Graph", "Actor", "Since", "State", "Locks", "Query", ""]}
+                    numbers={[5]}
+                    rows={open.data.queries.map(row)}
+                />
+            )}
+        </>
     );
 }
 
@@ -89,6 +139,7 @@ export function QueriesView() {
                 />
             }
         >
+            <Running />
             <p className="lead">
                 What this node has run since its start. Queries that differ only in values count together;{" "}
                 <code>?</code> stands for a value.

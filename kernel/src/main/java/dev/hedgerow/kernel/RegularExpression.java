@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ObjIntConsumer;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,44 @@ public final class RegularExpression {
      * @param length gets the length of the result before it grows
      */
     public String replace(String text, String replacement, LongConsumer work, LongConsumer length) {
+        var result = new StringBuilder();
+        Consumer<String> append =
+                part -> {
+                    length.accept((long) result.length() + part.length());
+                    result.append(part);
+                };
+        int end =
+                each(
+                        text,
+                        work,
+                        (match, from) -> {
+                            result.append(text, from, match.start());
+                            work.accept(replacement.length());
+                            expand(replacement, match, append);
+                        });
+        return result.append(text, end, text.length()).toString();
+    }
+
+    /**
+     * Finds all matches.
+     *
+     * @param matches gets the start and end of each group, the whole match first; -1 for a group
+     *     that has not matched
+     * @return the end of the last match; 0 without one
+     */
+    public int find(String text, LongConsumer work, Consumer<int[]> matches) {
+        return each(
+                text,
+                work,
+                (match, _) ->
+                        matches.accept(
+                                IntStream.rangeClosed(0, match.groupCount())
+                                        .flatMap(i -> IntStream.of(match.start(i), match.end(i)))
+                                        .toArray()));
+    }
+
+    /** Passes each match with the end of the one before it, and returns the end of the last. */
+    private int each(String text, LongConsumer work, ObjIntConsumer<Matcher> action) {
         checkEnd(Caveat.END, text);
         checkEnd(Caveat.INNER_END, text);
         if (caveats.contains(Caveat.EMPTY_LOOP)) {
@@ -100,32 +140,23 @@ public final class RegularExpression {
                     "it repeats a part that can be empty; make that part match a character");
         }
         Matcher matcher = matcher(text, work);
-        var result = new StringBuilder();
-        int copied = 0;
+        int end = 0;
         for (int from = 0; from <= text.length(); ) {
             int start = from;
             if (!run(() -> matcher.find(start))) {
                 break;
             }
-            result.append(text, copied, matcher.start());
-            work.accept(replacement.length());
-            expand(
-                    replacement,
-                    matcher,
-                    part -> {
-                        length.accept((long) result.length() + part.length());
-                        result.append(part);
-                    });
-            copied = matcher.end();
+            action.accept(matcher, end);
+            end = matcher.end();
             from =
-                    copied > matcher.start()
-                            ? copied
-                            : copied
-                                    + (copied < text.length()
-                                            ? Character.charCount(text.codePointAt(copied))
+                    end > matcher.start()
+                            ? end
+                            : end
+                                    + (end < text.length()
+                                            ? Character.charCount(text.codePointAt(end))
                                             : 1);
         }
-        return result.append(text, copied, text.length()).toString();
+        return end;
     }
 
     private void expand(String replacement, Matcher match, Consumer<String> result) {

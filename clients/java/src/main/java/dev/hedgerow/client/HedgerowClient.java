@@ -80,6 +80,13 @@ public final class HedgerowClient {
         return new Graphs(transport);
     }
 
+    /**
+     * @param id any letters and digits that no other import of the token has
+     */
+    public GraphImport beginImport(String id) {
+        return new GraphImport(transport, id);
+    }
+
     /** One graph, by name or id. This call does not check that it exists. */
     public GraphClient graph(String name) {
         return new GraphClient(transport, name);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.management.ThreadMXBean;
 import dev.hedgerow.cypher.CheckClock;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.MemorySpill;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -152,7 +153,7 @@ class UpdateLimitsTest {
         Writes writes =
                 new Cypher(environment)
                         .prepare("MATCH (n) " + change, data)
-                        .execute(data, Map.of(), TestEngine.LIMITS, _ -> true)
+                        .execute(data, Map.of(), TestEngine.LIMITS, Dbms.NONE, _ -> true)
                         .writes();
 
         assertThat(writes.bytes()).isGreaterThan(100 * 1536 * 4);

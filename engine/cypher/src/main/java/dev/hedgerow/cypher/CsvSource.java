@@ -3,6 +3,7 @@ package dev.hedgerow.cypher;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import java.io.InputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,11 @@ public interface CsvSource {
      * @param account pays for buffers; its checkpoint fails at the query's deadline
      */
     Records open(String url, char delimiter, ResourceAccount account);
+
+    /** The content of a file, for another format than CSV. It fails like {@link #open}. */
+    default InputStream bytes(String url, ResourceAccount account) {
+        throw HedgerowException.of(Failure.FORBIDDEN, "Queries cannot read files here.");
+    }
 
     /** The records of one file. */
     interface Records extends AutoCloseable {

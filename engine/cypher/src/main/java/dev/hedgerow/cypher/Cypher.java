@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.cypher.apoc.Apoc;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
@@ -17,6 +18,7 @@ import dev.hedgerow.cypher.plan.QueryPlanner;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
 import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.EmbedProcedure;
+import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.QueryAnalyzer;
 import dev.hedgerow.cypher.semantic.UsedNames;
@@ -28,6 +30,7 @@ import dev.hedgerow.kernel.ResourceAccount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The entry point of the Cypher engine: parses, analyses and plans queries. Thread-safe. */
@@ -59,7 +62,10 @@ public final class Cypher {
     public Cypher(Environment environment, CsvSource files, Embedder embedder) {
         this(
                 environment,
-                Procedures.STANDARD.with(CsvProcedure.of(files)).with(EmbedProcedure.of(embedder)));
+                Procedures.STANDARD
+                        .with(CsvProcedure.of(files))
+                        .with(Apoc.loadJson(files))
+                        .with(EmbedProcedure.of(embedder)));
     }
 
     Cypher(Environment environment, Procedures procedures) {
@@ -81,6 +87,14 @@ public final class Cypher {
      */
     public static List<Declaration> declarations(String gq) {
         return GqFile.declarations(gq);
+    }
+
+    /**
+     * The database that a statement names with a {@code USE} at its beginning. The rest of the text
+     * is not read.
+     */
+    public static Optional<String> database(String text) {
+        return QueryMode.database(text);
     }
 
     /** Loads the grammar. Otherwise the first query does, which takes about a second. */
@@ -112,7 +126,7 @@ public final class Cypher {
                         environment.clock(),
                         environment.clock().deadline(PREPARATION),
                         Long.MAX_VALUE);
-        if (!(CypherParser.parse("RETURN " + expression + "\nAS value", budget)
+        if (!(CypherParser.parse("RETURN " + expression + "\nAS value", budget).statement()
                         instanceof Query query)
                 || query.parts().size() != 1
                 || query.parts().getFirst().clauses().size() != 1
@@ -146,7 +160,7 @@ public final class Cypher {
 
     private static boolean isImpure(String function, int arguments) {
         return function.matches(
-                        "rand|randomuuid|apoc\\.(create|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
+                        "rand|randomuuid|apoc\\.(create|cypher|date|node)\\..*|timestamp|.*\\.(realtime|statement|transaction)")
                 || (arguments == 0 && function.matches("date|(local)?(date)?time"))
                 || (arguments == 1 && function.endsWith(".truncate"));
     }
@@ -188,7 +202,7 @@ public final class Cypher {
                 graph.vocabulary(),
                 deadline,
                 account,
-                (statement, mode, budget) ->
+                (statement, mode, databases, budget) ->
                         statement instanceof Definition definition
                                 ? new PreparedQuery(
                                         Planned.NOTHING,
@@ -196,10 +210,11 @@ public final class Cypher {
                                         null,
                                         UsedNames.NONE,
                                         mode,
-                                        environment)
+                                        origin(databases, Set.of()))
                                 : prepare(
                                         statement,
                                         mode,
+                                        databases,
                                         graph,
                                         new Statistics(graph, blanks, budget),
                                         budget));
@@ -224,17 +239,21 @@ public final class Cypher {
                 vocabulary,
                 deadline,
                 account,
-                (statement, _, budget) ->
+                (statement, _, _, budget) ->
                         statement instanceof Definition
                                 ? Map.of()
                                 : QueryAnalyzer.check(
-                                                query(statement), vocabulary, procedures, budget)
+                                                statement.query(), vocabulary, procedures, budget)
                                         .properties()
                                         .types(vocabulary));
     }
 
     private interface Phase<T> {
-        T apply(Statement statement, QueryMode mode, Budget budget);
+        T apply(Statement statement, QueryMode mode, List<String> databases, Budget budget);
+    }
+
+    private PreparedQuery.Origin origin(List<String> databases, Set<Procedure.Mode> calls) {
+        return new PreparedQuery.Origin(environment, procedures, databases, calls);
     }
 
     private <T> T parsed(
@@ -252,10 +271,14 @@ public final class Cypher {
         try {
             if (language == Language.GQ2) {
                 return next.apply(
-                        GqFile.translate(text, vocabulary, budget), QueryMode.RUN, budget);
+                        GqFile.translate(text, vocabulary, budget),
+                        QueryMode.RUN,
+                        List.of(),
+                        budget);
             }
             QueryMode.Text parts = QueryMode.of(text);
-            return next.apply(CypherParser.parse(parts.query(), budget), parts.mode(), budget);
+            CypherParser.Parsed parsed = CypherParser.parse(parts.query(), budget);
+            return next.apply(parsed.statement(), parts.mode(), parsed.databases(), budget);
         } catch (StackOverflowError _) {
             throw CypherError.UNSUPPORTED.at(Position.START, "The query is nested too deeply.");
         } catch (HedgerowException e) {
@@ -265,24 +288,22 @@ public final class Cypher {
         }
     }
 
-    private static Query query(Statement statement) {
-        return statement instanceof Statement.Hinted hinted ? hinted.query() : (Query) statement;
-    }
-
     private PreparedQuery prepare(
             Statement statement,
             QueryMode mode,
+            List<String> databases,
             GraphData graph,
             Statistics statistics,
             Budget budget) {
-        Query query = query(statement);
+        Query query = statement.query();
         QueryAnalyzer.Analysis analysis =
                 QueryAnalyzer.check(query, graph.vocabulary(), procedures, budget);
         BatchedQuery batches = null;
         if (!analysis.batches().isEmpty()) {
             if (mode == QueryMode.PROFILE) {
                 throw CypherError.UNSUPPORTED.at(
-                        Position.START, "PROFILE does not support IN TRANSACTIONS. Use EXPLAIN.");
+                        Position.START,
+                        "PROFILE does not support IN TRANSACTIONS, or procedures with transactions of their own. Use EXPLAIN.");
             }
             batches =
                     new BatchedQuery(
@@ -301,7 +322,7 @@ public final class Cypher {
                                             null,
                                             UsedNames.NONE,
                                             QueryMode.RUN,
-                                            environment));
+                                            origin(List.of(), Set.of())));
         }
         return new PreparedQuery(
                 QueryPlanner.plan(query, statistics, procedures, budget),
@@ -311,6 +332,6 @@ public final class Cypher {
                         ? analysis.names().withHint(hinted.firstHint())
                         : analysis.names(),
                 mode,
-                environment);
+                origin(databases, analysis.calls()));
     }
 }

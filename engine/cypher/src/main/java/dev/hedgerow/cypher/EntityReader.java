@@ -41,4 +41,12 @@ public interface EntityReader {
     default long numericRelationshipId(long relationship) {
         return relationship;
     }
+
+    default NodeValue sourceNode(long relationship) {
+        return new NodeValue(this, source(relationship));
+    }
+
+    default NodeValue targetNode(long relationship) {
+        return new NodeValue(this, target(relationship));
+    }
 }

@@ -3,26 +3,25 @@ package dev.hedgerow.cypher;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.batch.BatchedQuery;
-import dev.hedgerow.cypher.execution.ArgumentRow;
-import dev.hedgerow.cypher.execution.Batch;
 import dev.hedgerow.cypher.execution.Execution;
-import dev.hedgerow.cypher.execution.Operator;
 import dev.hedgerow.cypher.execution.PlanTable;
 import dev.hedgerow.cypher.execution.Profile;
 import dev.hedgerow.cypher.execution.QueryPlan.Column;
-import dev.hedgerow.cypher.execution.Slot;
+import dev.hedgerow.cypher.execution.ResultCursor;
 import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.StatementContext;
 import dev.hedgerow.cypher.parser.QueryMode;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
+import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.semantic.UsedNames;
 import dev.hedgerow.cypher.value.Budget;
-import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.kernel.Environment;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +35,7 @@ public final class PreparedQuery {
     private final UsedNames names;
     private final QueryMode mode;
     private final Environment environment;
+    private final Origin origin;
 
     /** What a statement does when it runs. */
     public enum Type {
@@ -43,7 +43,7 @@ public final class PreparedQuery {
         /** It changes the graph and has no columns. */
         WRITE,
         READ_WRITE,
-        /** It is a {@link #command}. */
+        /** It is a {@link #command}, or calls a procedure that changes the schema. */
         SCHEMA
     }
 
@@ -85,19 +85,32 @@ public final class PreparedQuery {
     public record Remainder(
             PreparedQuery query, Map<String, @Nullable Object> parameters, Counters counters) {}
 
+    /**
+     * What a query has from its engine and its text.
+     *
+     * @param databases the names after {@code USE}
+     * @param calls the modes of its procedures
+     */
+    record Origin(
+            Environment environment,
+            Procedures procedures,
+            List<String> databases,
+            Set<Procedure.Mode> calls) {}
+
     PreparedQuery(
             Planned planned,
             @Nullable Definition definition,
             @Nullable BatchedQuery batches,
             UsedNames names,
             QueryMode mode,
-            Environment environment) {
+            Origin origin) {
         this.planned = planned;
         this.definition = definition;
         this.batches = batches;
         this.names = names;
         this.mode = mode;
-        this.environment = environment;
+        this.environment = origin.environment();
+        this.origin = origin;
     }
 
     /** The names of the columns of {@link #run}. */
@@ -118,17 +131,18 @@ public final class PreparedQuery {
         return mode == QueryMode.PROFILE;
     }
 
-    /** Whether the statement can commit: to the graph, its schema or the catalog. */
+    /** Whether the statement commits rows, or is a {@link #command}. */
     public boolean isUpdate() {
-        return !isExplained() && (type() != Type.READ || batches != null);
+        return !isExplained()
+                && (definition != null || planned.plan().isUpdate() || batches != null);
     }
 
     /** The type of the statement, which {@code EXPLAIN} does not change. */
     public Type type() {
-        if (definition != null) {
+        if (definition != null || origin.calls().contains(Procedure.Mode.SCHEMA)) {
             return Type.SCHEMA;
         }
-        if (!planned.plan().isUpdate()) {
+        if (!planned.plan().isUpdate() && !origin.calls().contains(Procedure.Mode.BATCHES)) {
             return Type.READ;
         }
         return planned.plan().columns().isEmpty() ? Type.WRITE : Type.READ_WRITE;
@@ -149,6 +163,29 @@ public final class PreparedQuery {
     /** Whether it has {@code IN TRANSACTIONS}, so that it needs {@link #runBatches}. */
     public boolean isBatched() {
         return batches != null && !isExplained();
+    }
+
+    /**
+     * Whether only procedures make its changes, in their own transactions, so that another can be
+     * open.
+     */
+    public boolean commitsApart() {
+        return batches != null && batches.isOfProcedures();
+    }
+
+    /**
+     * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID if {@code USE} names another
+     *     database than the current one
+     */
+    public void requireDatabase(Dbms dbms) {
+        for (String name : origin.databases()) {
+            if (!dbms.isCurrent(name)) {
+                throw CypherError.UNSUPPORTED.at(
+                        Position.START,
+                        "USE cannot go to '%.100s' here: a transaction has one database, which its request or its first statement over Bolt names."
+                                .formatted(name));
+            }
+        }
     }
 
     /**
@@ -205,7 +242,12 @@ public final class PreparedQuery {
             QueryLimits limits,
             RowSink sink) {
         Summary summary =
-                execute(graph, parameters, limits, mode == QueryMode.RUN ? sink : _ -> true);
+                execute(
+                        graph,
+                        parameters,
+                        limits,
+                        Dbms.NONE,
+                        mode == QueryMode.RUN ? sink : _ -> true);
         sendAll(summary.plan(), sink);
         return summary.peakBytes();
     }
@@ -217,6 +259,7 @@ public final class PreparedQuery {
             GraphData graph,
             Map<String, @Nullable Object> parameters,
             QueryLimits limits,
+            Dbms dbms,
             RowSink sink) {
         if (isExplained()) {
             return new Summary(0, Counters.NONE, plan(), Writes.NONE);
@@ -230,10 +273,19 @@ public final class PreparedQuery {
             // LangChain and LlamaIndex look for the last four words, and then try again
             throw CypherError.IN_EXPLICIT_TRANSACTION.at(
                     Position.START,
-                    "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction, only in an implicit transaction.");
+                    (commitsApart()
+                                    ? "The procedure commits by itself, so it cannot run after a change or in a serializable transaction"
+                                    : "IN TRANSACTIONS commits by itself, so it cannot run inside of another transaction")
+                            + ", only in an implicit transaction.");
         }
         Budget budget = budget(limits);
-        var context = new CallContext(graph, budget, environment.clock(), environment.random());
+        var context =
+                new CallContext(
+                        graph,
+                        budget,
+                        environment.clock(),
+                        environment.random(),
+                        new StatementContext(dbms, origin.procedures(), budget));
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         graph.writer()
                 .filter(_ -> !planned.plan().assigns())
@@ -270,13 +322,9 @@ public final class PreparedQuery {
 
     private void execute(Execution execution, RowSink sink) {
         try {
-            Operator operator =
-                    planned.plan().operator(new ArgumentRow(execution.batch(1)), execution);
-            operator.open();
-            for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
-                if (!send(execution, batch, sink)) {
-                    break;
-                }
+            var rows = new ResultCursor(planned.plan(), execution);
+            while (rows.hasNext() && sink.accept(rows.next())) {
+                // the sink has the row
             }
             execution.finish();
         } catch (StackOverflowError _) {
@@ -287,36 +335,5 @@ public final class PreparedQuery {
         } finally {
             execution.end();
         }
-    }
-
-    /** Returns whether more rows are wanted. */
-    private boolean send(Execution execution, Batch batch, RowSink sink) {
-        List<Column> columns = planned.plan().columns();
-        for (int row = 0; row < batch.size() && !columns.isEmpty(); row++) {
-            var values = new ArrayList<@Nullable Object>(columns.size());
-            for (Column column : columns) {
-                values.add(
-                        Container.element(
-                                value(execution.graph(), batch, row, column.slot()),
-                                execution.budget()));
-            }
-            if (!sink.accept(values)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private static @Nullable Object value(GraphData graph, Batch batch, int row, Slot slot) {
-        if (!slot.isEntity()) {
-            return batch.values(slot.index())[row];
-        }
-        long number = batch.entities(slot.index())[row];
-        if (number == GraphData.NONE) {
-            return null;
-        }
-        return slot.kind() == Slot.Kind.NODE
-                ? new NodeValue(graph, number)
-                : new RelationshipValue(graph, number);
     }
 }

@@ -43,11 +43,11 @@ public final class RelationshipValue {
     }
 
     public NodeValue source() {
-        return new NodeValue(graph, graph.source(number));
+        return graph.sourceNode(number);
     }
 
     public NodeValue target() {
-        return new NodeValue(graph, graph.target(number));
+        return graph.targetNode(number);
     }
 
     public Map<String, Object> properties() {

@@ -87,7 +87,13 @@ public record SchemaRule(
         /** {@code DROP INDEX} or {@code DROP CONSTRAINT}. */
         record Drop(String name, boolean isIndex, boolean ifExists) implements Command {}
 
+        /** A command for the catalog. */
+        sealed interface OfDatabase extends Command {}
+
         /** {@code CREATE DATABASE}. */
-        record CreateDatabase(String name, boolean ifNotExists) implements Command {}
+        record CreateDatabase(String name, boolean ifNotExists) implements OfDatabase {}
+
+        /** {@code DROP DATABASE}. */
+        record DropDatabase(String name, boolean ifExists) implements OfDatabase {}
     }
 }

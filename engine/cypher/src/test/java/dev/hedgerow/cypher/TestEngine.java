@@ -51,7 +51,8 @@ public final class TestEngine {
             var rows = new ArrayList<List<@Nullable Object>>();
             return new Outcome(
                     rows,
-                    graph.atomically(() -> query.execute(graph, parameters, LIMITS, rows::add))
+                    graph.atomically(() ->
+                                    query.execute(graph, parameters, LIMITS, Dbms.NONE, rows::add))
                             .counters(),
                     "commit");
         }

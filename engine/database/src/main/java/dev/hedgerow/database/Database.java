@@ -163,13 +163,7 @@ public final class Database implements AutoCloseable {
      * @throws HedgerowException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
      */
     public void deleteGraph(String name) {
-        var _ =
-                program.call(() -> {
-                    CatalogEntry graph = program.graph(name).entry();
-                    return program.await(
-                            program.changeCatalog((tx, change) ->
-                                    engine.deletion().delete(tx, change, graph, program.origin())));
-                });
+        var _ = program.call(() -> program.await(program.deleteGraph(program.graph(name).entry())));
     }
 
     /**

@@ -4,11 +4,13 @@ import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Requirements;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Clock;
@@ -20,6 +22,7 @@ import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.State;
+import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -36,8 +39,9 @@ import java.util.function.Supplier;
  * The program that embeds a database, as its only caller. It may do everything until the database
  * closes. Thread-safe.
  */
-final class Program implements Access {
+final class Program implements Access, Dbms.Catalog {
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
+    private static final int PAGE = 1_000;
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final Engine engine;
@@ -213,6 +217,72 @@ final class Program implements Access {
     @Override
     public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
         requireOpen();
+    }
+
+    @Override
+    public Dbms.Catalog catalog() {
+        return this;
+    }
+
+    @Override
+    public String right() {
+        return "administer";
+    }
+
+    @Override
+    public Optional<String> home() {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<String> graphs(Optional<String> after) {
+        return engine.graphs().list(OPERATOR, after, PAGE).stream()
+                .map(CatalogEntry::name)
+                .toList();
+    }
+
+    @Override
+    public List<Dbms.Transaction> transactions() {
+        return engine.queries().running().list(OPERATOR).stream().map(this::shown).toList();
+    }
+
+    @Override
+    public Optional<Dbms.Transaction> terminate(String id) {
+        Optional<RunningQueries.RunningQuery> found =
+                engine.queries().running().list(OPERATOR).stream()
+                        .filter(each -> each.id().equals(id))
+                        .findAny();
+        found.ifPresent(engine.queries().running()::cancel);
+        return found.map(this::shown);
+    }
+
+    private Dbms.Transaction shown(RunningQueries.RunningQuery query) {
+        return query.on(engine.graphs().lastEntry(query.graph()).name());
+    }
+
+    @Override
+    public void drop(String address) {
+        var parsed = ViewAddress.OfGraph.parse(address);
+        Graph graph = graph(parsed.graph());
+        if (address.contains("@")) {
+            deleteBranch(graph, Commands.branch(parsed));
+        } else {
+            var _ = deleteGraph(graph.entry());
+        }
+    }
+
+    OperationId deleteGraph(CatalogEntry graph) {
+        return changeCatalog((tx, change) -> engine.deletion().delete(tx, change, graph, origin()));
+    }
+
+    void deleteBranch(Graph graph, String name) {
+        var _ =
+                engine.store()
+                        .transact(tx -> {
+                            engine.deleteBranch(tx, graph, name, options.actor());
+                            return name;
+                        });
+        engine.freeBranch(graph, name);
     }
 
     @Override

@@ -285,12 +285,7 @@ public final class Session {
     public void deleteBranch(String name) {
         var _ =
                 call(() -> {
-                    engine.store()
-                            .transact(tx -> {
-                                engine.deleteBranch(tx, graph, name, actor());
-                                return name;
-                            });
-                    engine.freeBranch(graph, name);
+                    program.deleteBranch(graph, name);
                     return name;
                 });
     }

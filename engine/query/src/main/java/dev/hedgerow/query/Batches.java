@@ -236,14 +236,9 @@ final class Batches implements PreparedQuery.Transactions {
                         limits,
                         whole.merged(),
                         whole.id(),
-                        whole.owner());
+                        whole.owner(),
+                        whole.dbms());
         return new Call(
-                call.graph(),
-                call.at(),
-                request,
-                call.control(),
-                call.log(),
-                call.account(),
-                call.isOfSession());
+                call.graph(), call.at(), request, call.control(), call.log(), call.account());
     }
 }

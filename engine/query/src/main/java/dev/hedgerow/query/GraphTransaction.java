@@ -3,6 +3,7 @@ package dev.hedgerow.query;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.graph.Graph;
@@ -40,6 +41,7 @@ public final class GraphTransaction implements AutoCloseable {
     private final ViewAddress at;
     private final Options options;
     private final WorkScheduler.Job job;
+    private final RunningQueries.Entry entry;
     private @Nullable Workspace workspace;
     private @Nullable Schema pending;
     private Optional<CommitTimestamp> committed = Optional.empty();
@@ -60,7 +62,11 @@ public final class GraphTransaction implements AutoCloseable {
      * @param cancellation ends the running statement and all later ones
      */
     public record Options(
-            Kind kind, boolean isSerializable, String owner, Cancellation cancellation) {}
+            Kind kind,
+            boolean isSerializable,
+            String owner,
+            Cancellation cancellation,
+            Dbms dbms) {}
 
     GraphTransaction(QueryExecutor executor, Graph graph, ViewAddress at, Options options) {
         this.executor = executor;
@@ -68,6 +74,14 @@ public final class GraphTransaction implements AutoCloseable {
         this.at = at;
         this.options = options;
         this.job = new WorkScheduler.Job(options.owner());
+        this.entry =
+                executor.running()
+                        .open(
+                                Optional.empty(),
+                                graph,
+                                job,
+                                options.dbms().user(),
+                                options.cancellation());
     }
 
     /**
@@ -84,10 +98,10 @@ public final class GraphTransaction implements AutoCloseable {
                 executor.call(
                         graph,
                         at,
-                        request.chargedTo(options.owner()),
+                        request.chargedTo(options.owner()).from(options.dbms()),
                         options.cancellation(),
                         job,
-                        true);
+                        Optional.of(entry));
         QueryExecutor.Plan plan =
                 executor.admitted(call, each -> executor.plan(each, withPending(version(each))));
         PreparedQuery query = plan.query();
@@ -99,22 +113,38 @@ public final class GraphTransaction implements AutoCloseable {
         if (!query.isUpdate() && !recordsReads) {
             return executor.stream(call, plan);
         }
+        if (options.kind() != Kind.AUTO_COMMIT && query.commitsApart() && workspace == null) {
+            // the transaction has no locks for which the batches could wait
+            try (Workspace apart = executor.workspace(graph, Update.branch(call), false, job)) {
+                return QueryStream.of(query, update(call, query, apart, access, true), () -> {});
+            }
+        }
         Workspace own = workspace(Update.branch(call));
+        Update.Result result =
+                update(
+                        call,
+                        query,
+                        own,
+                        query.isUpdate() ? access : _ -> READER,
+                        options.kind() == Kind.AUTO_COMMIT);
+        return QueryStream.of(query, result, () -> own.release(result.bytes()));
+    }
+
+    private Update.Result update(
+            Call call, PreparedQuery query, Workspace own, WriteAccess access, boolean commits) {
         Update.Result result =
                 executor.tracked(
                         call,
-                        query.isUpdate() ? access : _ -> READER,
+                        access,
                         (tracked, allowed) -> {
                             var update = new Update(executor, tracked, own, allowed);
-                            Update.Result last =
-                                    options.kind() == Kind.AUTO_COMMIT
-                                            ? update.autoCommit(query)
-                                            : update.run();
+                            Update.Result last = commits ? update.autoCommit(query) : update.run();
                             tracked.log().ended(last.answer().rows().size());
                             return last;
                         });
-        committed = result.answer().committed().map(WriteOutcome.Committed::commit);
-        return QueryStream.of(query, result, () -> own.release(result.bytes()));
+        committed =
+                result.answer().committed().map(WriteOutcome.Committed::commit).or(() -> committed);
+        return result;
     }
 
     /**
@@ -182,7 +212,8 @@ public final class GraphTransaction implements AutoCloseable {
                                             new Workspace.Signature(
                                                     access.allow(own.branch()), "", true),
                                     limit)
-                            .map(WriteOutcome.Committed::commit);
+                            .map(WriteOutcome.Committed::commit)
+                            .or(() -> committed);
         }
     }
 
@@ -194,6 +225,7 @@ public final class GraphTransaction implements AutoCloseable {
     /** Drops the changes that are not committed, and returns all locks. */
     @Override
     public void close() {
+        entry.end();
         if (workspace != null) {
             workspace.close();
             workspace = null;

@@ -84,4 +84,12 @@ final class PlanCache {
         });
         return blanks;
     }
+
+    /** Drops the plans of a graph, and returns their number. */
+    long clear(GraphId graph) {
+        List<Key> own =
+                plans.asMap().keySet().stream().filter(key -> key.graph().equals(graph)).toList();
+        plans.invalidateAll(own);
+        return own.size();
+    }
 }

@@ -283,7 +283,7 @@ public final class Queries {
         return executor.transactions().retries().queued();
     }
 
-    /** Begins a transaction of a session. It takes nothing until its first statement. */
+    /** Begins a transaction of a session. The caller closes it. */
     public GraphTransaction begin(Graph graph, ViewAddress at, GraphTransaction.Options options) {
         return new GraphTransaction(executor, graph, at, options);
     }
@@ -416,7 +416,12 @@ public final class Queries {
         return scheduler.helpers();
     }
 
-    /** The queries that run now. */
+    /** Drops the cached plans of a graph, and returns their number. */
+    public long clearPlans(GraphId graph) {
+        return executor.plans().clear(graph);
+    }
+
+    /** The transactions that are open now. */
     public RunningQueries running() {
         return running;
     }

@@ -23,7 +23,6 @@ import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;
-import dev.hedgerow.query.transaction.LockTable;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.query.transaction.WriteRetries;
 import java.time.Duration;
@@ -70,33 +69,36 @@ final class QueryExecutor {
         this.scheduler = scheduler;
         this.transactions =
                 new Workspace.Shared(
-                        versions,
-                        new LockTable(clock),
-                        new WriteRetries(environment),
-                        scheduler,
-                        clock);
+                        versions, running.locks(), new WriteRetries(environment), scheduler, clock);
         this.log = log;
         this.environment = environment;
     }
 
-    /**
-     * A request with its deadline, the way to cancel it, and its measurements.
-     *
-     * @param isOfSession whether it is a statement of a {@link GraphTransaction}
-     */
+    /** A request with its deadline, the way to cancel it, and its measurements. */
     record Call(
             Graph graph,
             ViewAddress at,
             QueryRequest request,
             Control control,
             SlowQueryLog.Entry log,
-            ResourceAccount account,
-            boolean isOfSession) {
-        /** What ends a call early. */
-        record Control(Deadline deadline, Cancellation cancellation, WorkScheduler.Job job) {}
+            ResourceAccount account) {
+        /**
+         * What ends a call early.
+         *
+         * @param session the {@link GraphTransaction} whose statement it is
+         */
+        record Control(
+                Deadline deadline,
+                Cancellation cancellation,
+                WorkScheduler.Job job,
+                Optional<RunningQueries.Entry> session) {}
+
+        boolean isOfSession() {
+            return control.session().isPresent();
+        }
 
         Call with(SlowQueryLog.Entry measured, ResourceAccount admitted) {
-            return new Call(graph, at, request, control, measured, admitted, isOfSession);
+            return new Call(graph, at, request, control, measured, admitted);
         }
 
         Deadline deadline() {
@@ -116,7 +118,7 @@ final class QueryExecutor {
          * instead of them.
          */
         List<String> columns(PreparedQuery query) {
-            return isOfSession ? query.resultColumns() : query.columns();
+            return isOfSession() ? query.resultColumns() : query.columns();
         }
     }
 
@@ -134,7 +136,7 @@ final class QueryExecutor {
 
     private Call call(Graph graph, ViewAddress at, QueryRequest request) {
         var job = new WorkScheduler.Job(request.owner());
-        return call(graph, at, request, new Cancellation(), job, false);
+        return call(graph, at, request, new Cancellation(), job, Optional.empty());
     }
 
     Call call(
@@ -143,22 +145,17 @@ final class QueryExecutor {
             QueryRequest request,
             Cancellation cancellation,
             WorkScheduler.Job job,
-            boolean isOfSession) {
+            Optional<RunningQueries.Entry> session) {
         var control =
-                new Call.Control(clock.deadline(request.limits().timeout()), cancellation, job);
+                new Call.Control(
+                        clock.deadline(request.limits().timeout()), cancellation, job, session);
         return new Call(
-                graph,
-                at,
-                request,
-                control,
-                log.begin(graph, request),
-                ResourceAccount.UNLIMITED,
-                isOfSession);
+                graph, at, request, control, log.begin(graph, request), ResourceAccount.UNLIMITED);
     }
 
     /** Runs work as a running query, and adds it to the statistics. */
     <T> T tracked(Call call, WriteAccess access, BiFunction<Call, WriteAccess, T> work) {
-        try (var entry = running.begin(call.graph(), call.request(), call.cancellation());
+        try (var entry = running.begin(call);
                 var measured = log.begin(call.graph(), call.request())) {
             return work.apply(
                     call.with(measured, call.account()),
@@ -267,6 +264,7 @@ final class QueryExecutor {
                         call.request(),
                         call.deadline(),
                         call.account());
+        query.requireDatabase(call.request().dbms());
         call.log().planned(query);
         return query;
     }
@@ -385,6 +383,14 @@ final class QueryExecutor {
         return admitted(call(graph, at, request), call -> prepare(call, version(call, at)));
     }
 
+    PlanCache plans() {
+        return plans;
+    }
+
+    RunningQueries running() {
+        return running;
+    }
+
     Cypher cypher() {
         return cypher;
     }
@@ -436,6 +442,7 @@ final class QueryExecutor {
                                     .spillingTo(
                                             scheduler.spillSpace(
                                                     call.account(), call.graph().id(), version)),
+                            call.request().dbms(),
                             showsPlan ? _ -> true : rows);
             call.log().used(summary.peakBytes());
             if (showsPlan) {

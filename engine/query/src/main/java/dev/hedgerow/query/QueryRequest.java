@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.query.slow.QueryText;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param merged a branch; the query then sees the state after a merge of it, which is not stored
  * @param id names the query for {@link RunningQueries#cancel}; chosen here if empty
  * @param owner the token whose share of memory and CPU it uses; empty for the node itself
+ * @param dbms what the query can see and change beyond the rows of its graph
  */
 public record QueryRequest(
         String text,
@@ -26,7 +28,8 @@ public record QueryRequest(
         Limits limits,
         Optional<String> merged,
         Optional<String> id,
-        String owner) {
+        String owner,
+        Dbms dbms) {
     // not compact: javac drops the parameters' nullness from a compact constructor
     public QueryRequest(
             String text,
@@ -36,7 +39,8 @@ public record QueryRequest(
             Limits limits,
             Optional<String> merged,
             Optional<String> id,
-            String owner) {
+            String owner,
+            Dbms dbms) {
         this.text = text;
         this.language = language;
         this.parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
@@ -45,6 +49,7 @@ public record QueryRequest(
         this.merged = merged;
         this.id = id;
         this.owner = owner;
+        this.dbms = dbms;
     }
 
     /** A Cypher query without an id. */
@@ -61,7 +66,8 @@ public record QueryRequest(
                 limits,
                 Optional.empty(),
                 Optional.empty(),
-                "");
+                "",
+                Dbms.NONE);
     }
 
     /** The text on one line, with {@code ?} for each number and string, which can be private. */
@@ -71,22 +77,32 @@ public record QueryRequest(
 
     /** The same text as a query of another language. */
     public QueryRequest in(Cypher.Language other) {
-        return new QueryRequest(text, other, parameters, minCommit, limits, merged, id, owner);
+        return new QueryRequest(
+                text, other, parameters, minCommit, limits, merged, id, owner, dbms);
     }
 
     /** The same query with an id. */
     public QueryRequest withId(Optional<String> name) {
-        return new QueryRequest(text, language, parameters, minCommit, limits, merged, name, owner);
+        return new QueryRequest(
+                text, language, parameters, minCommit, limits, merged, name, owner, dbms);
     }
 
     /** The same query on the state after a merge of another branch. */
     public QueryRequest afterMergeOf(Optional<String> branch) {
-        return new QueryRequest(text, language, parameters, minCommit, limits, branch, id, owner);
+        return new QueryRequest(
+                text, language, parameters, minCommit, limits, branch, id, owner, dbms);
     }
 
     /** The same query at the expense of a token. */
     public QueryRequest chargedTo(String token) {
-        return new QueryRequest(text, language, parameters, minCommit, limits, merged, id, token);
+        return new QueryRequest(
+                text, language, parameters, minCommit, limits, merged, id, token, dbms);
+    }
+
+    /** The same query of a caller. */
+    public QueryRequest from(Dbms caller) {
+        return new QueryRequest(
+                text, language, parameters, minCommit, limits, merged, id, owner, caller);
     }
 
     /**

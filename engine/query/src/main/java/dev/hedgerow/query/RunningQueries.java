@@ -1,38 +1,52 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.query.admission.WorkScheduler;
+import dev.hedgerow.query.transaction.LockTable;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
-/** The queries that run or wait now, so that they can be listed and cancelled. */
+/**
+ * The open transactions of this node, so that they can be listed and cancelled. A query outside a
+ * session is a transaction of one statement. Thread-safe.
+ */
 public final class RunningQueries {
     private static final int TEXT_MAX = 1_000;
 
-    private final Environment environment;
+    private final Clock clock;
     private final Ids ids;
+    private final LockTable locks;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
     RunningQueries(Environment environment) {
-        this.environment = environment;
+        this.clock = environment.clock();
         this.ids = new Ids(environment);
+        this.locks = new LockTable(clock);
     }
 
     /**
-     * A query that has not ended.
+     * A transaction that has not ended.
      *
-     * @param cypher the first 1,000 characters of its text
-     * @param changes the branch that it changes; empty for a query that only reads
+     * @param cypher the first 1,000 characters of its running statement; empty between two
+     * @param changes the branch that it changes; empty while it only reads
      * @param owner the token that started it
+     * @param idle the time since its last statement; zero during one
+     * @param waitsFor the ids of the holders of the lock that it waits for
      */
     public record RunningQuery(
             String id,
@@ -41,86 +55,160 @@ public final class RunningQueries {
             String cypher,
             Instant since,
             Optional<String> changes,
-            String owner) {}
+            String owner,
+            String actor,
+            Duration idle,
+            int locks,
+            List<String> waitsFor) {
+        /** As {@code SHOW TRANSACTIONS} has it. */
+        public Dbms.Transaction on(String database) {
+            return new Dbms.Transaction(
+                    id,
+                    database,
+                    actor,
+                    Optional.of(cypher).filter(text -> !text.isEmpty()),
+                    since,
+                    idle,
+                    locks,
+                    waitsFor);
+        }
+    }
 
-    /** A query from its beginning to its end. */
-    final class Entry implements AutoCloseable {
-        private volatile RunningQuery query;
+    /** A transaction from its beginning to its end. */
+    final class Entry {
+        private final String id;
+        private final Graph graph;
+        private final WorkScheduler.Job job;
+        private final String actor;
         private final Cancellation cancellation;
+        private final Instant since = clock.instant();
+        private volatile String cypher = "";
+        private volatile Instant idleSince = since;
+        private volatile Optional<String> changes = Optional.empty();
 
-        private Entry(RunningQuery query, Cancellation cancellation) {
+        private Entry(
+                String id,
+                Graph graph,
+                WorkScheduler.Job job,
+                String actor,
+                Cancellation cancellation) {
+            this.id = id;
+            this.graph = graph;
+            this.job = job;
+            this.actor = actor;
             this.cancellation = cancellation;
-            this.query = query;
         }
 
-        /** Records that the query changes a branch. */
+        void end() {
+            entries.remove(id, this);
+        }
+
+        private RunningQuery view(LockTable.Holdings held, Map<WorkScheduler.Job, String> names) {
+            String text = cypher.strip();
+            return new RunningQuery(
+                    id,
+                    graph.entry().tenant(),
+                    graph.id(),
+                    text.substring(0, Math.min(text.length(), TEXT_MAX)),
+                    since,
+                    changes,
+                    job.owner(),
+                    actor,
+                    text.isEmpty() ? Duration.between(idleSince, clock.instant()) : Duration.ZERO,
+                    held.locks(),
+                    held.waitsFor().stream().map(names::get).filter(Objects::nonNull).toList());
+        }
+    }
+
+    /** A statement from its beginning to its end. */
+    final class Statement implements AutoCloseable {
+        private final Entry entry;
+        private final boolean isAlone;
+
+        private Statement(Entry entry, boolean isAlone) {
+            this.entry = entry;
+            this.isAlone = isAlone;
+        }
+
+        /** Records that it changes a branch. */
         void changes(String branch) {
-            query =
-                    new RunningQuery(
-                            query.id(),
-                            query.tenant(),
-                            query.graph(),
-                            query.cypher(),
-                            query.since(),
-                            Optional.of(branch),
-                            query.owner());
+            entry.changes = Optional.of(branch);
         }
 
         @Override
         public void close() {
-            entries.remove(query.id(), this);
+            entry.idleSince = clock.instant();
+            entry.cypher = "";
+            if (isAlone) {
+                entry.end();
+            }
         }
     }
 
+    LockTable locks() {
+        return locks;
+    }
+
     /**
-     * Adds a query.
-     *
-     * @throws HedgerowException ALREADY_EXISTS when a running query has the id of the request
+     * @throws HedgerowException ALREADY_EXISTS when a running query has the id
      */
-    Entry begin(Graph graph, QueryRequest request, Cancellation cancellation) {
-        String text = request.text().strip();
-        var entry =
-                new Entry(
-                        new RunningQuery(
-                                request.id().orElseGet(ids::body),
-                                graph.entry().tenant(),
-                                graph.id(),
-                                text.substring(0, Math.min(text.length(), TEXT_MAX)),
-                                environment.clock().instant(),
-                                Optional.empty(),
-                                request.owner()),
-                        cancellation);
-        if (entries.putIfAbsent(entry.query.id(), entry) != null) {
+    Entry open(
+            Optional<String> id,
+            Graph graph,
+            WorkScheduler.Job job,
+            String actor,
+            Cancellation cancellation) {
+        var entry = new Entry(id.orElseGet(ids::body), graph, job, actor, cancellation);
+        if (entries.putIfAbsent(entry.id, entry) != null) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
-                    "A query with the id '%s' is running. Choose another id."
-                            .formatted(entry.query.id()));
+                    "A query with the id '%s' is running. Choose another id.".formatted(entry.id));
         }
         return entry;
     }
 
-    /** The queries of a tenant, the oldest first. */
+    /** Fails like {@link #open}. */
+    Statement begin(QueryExecutor.Call call) {
+        QueryRequest request = call.request();
+        Entry entry =
+                call.control()
+                        .session()
+                        .orElseGet(() ->
+                                open(
+                                        request.id(),
+                                        call.graph(),
+                                        call.control().job(),
+                                        request.dbms().user(),
+                                        call.cancellation()));
+        entry.cypher = request.text();
+        return new Statement(entry, !call.isOfSession());
+    }
+
+    /** The transactions of a tenant, the oldest first. */
     public List<RunningQuery> list(String tenant) {
-        return entries.values().stream()
-                .map(entry -> entry.query)
-                .filter(query -> query.tenant().equals(tenant))
+        List<Entry> own =
+                entries.values().stream()
+                        .filter(entry -> entry.graph.entry().tenant().equals(tenant))
+                        .toList();
+        Map<WorkScheduler.Job, String> names =
+                own.stream().collect(Collectors.toMap(entry -> entry.job, entry -> entry.id));
+        Map<WorkScheduler.Job, LockTable.Holdings> held = locks.holdings();
+        return own.stream()
+                .map(entry ->
+                        entry.view(held.getOrDefault(entry.job, LockTable.Holdings.NONE), names))
                 .sorted(Comparator.comparing(RunningQuery::since))
                 .toList();
     }
 
     /**
-     * Cancels a query, which then fails with CANCELLED. Changes that are being written stay.
-     *
-     * @throws HedgerowException ENTITY_NOT_FOUND when the tenant has no such query
+     * Cancels a transaction of {@link #list}, which then fails with CANCELLED. Changes that are
+     * being written stay.
      */
-    public RunningQuery cancel(String tenant, String id) {
-        Entry entry = entries.get(id);
-        if (entry == null || !entry.query.tenant().equals(tenant)) {
-            throw HedgerowException.of(
-                    Failure.ENTITY_NOT_FOUND,
-                    "No query with the id '%s' is running. It may have ended.".formatted(id));
+    public void cancel(RunningQuery query) {
+        Entry entry = entries.get(query.id());
+        // a client can choose an id again
+        if (entry != null && entry.job.owner().equals(query.owner())) {
+            entry.cancellation.request();
         }
-        entry.cancellation.request();
-        return entry.query;
     }
 }

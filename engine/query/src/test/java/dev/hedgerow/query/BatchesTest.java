@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Erasure;
 import dev.hedgerow.graph.Graph;
@@ -215,7 +216,7 @@ final class BatchesTest {
         return queries.begin(
                 graph,
                 ViewAddress.MAIN,
-                new GraphTransaction.Options(kind, false, "token", new Cancellation()));
+                new GraphTransaction.Options(kind, false, "token", new Cancellation(), Dbms.NONE));
     }
 
     @Test

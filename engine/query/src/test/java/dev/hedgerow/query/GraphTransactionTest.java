@@ -4,6 +4,7 @@ import static dev.hedgerow.query.QueryFixture.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
@@ -123,7 +124,8 @@ class GraphTransactionTest {
         return node.begin(
                 graph,
                 ViewAddress.MAIN,
-                new GraphTransaction.Options(kind, isSerializable, "token", new Cancellation()));
+                new GraphTransaction.Options(
+                        kind, isSerializable, "token", new Cancellation(), Dbms.NONE));
     }
 
     final GraphTransaction begin() {

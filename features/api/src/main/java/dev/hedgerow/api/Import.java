@@ -84,6 +84,22 @@ public final class Import {
             Optional<String> refersTo,
             Optional<Boolean> leftOut) {}
 
+    /**
+     * The open graph that some files describe.
+     *
+     * @param format such as "an edge list"
+     * @param labels the number of nodes that have each
+     * @param types the number of relationships that have each
+     * @param notes what the graph keeps differently from the files
+     */
+    public record ProposedGraph(
+            String format,
+            long nodes,
+            long relationships,
+            Map<String, Long> labels,
+            Map<String, Long> types,
+            List<String> notes) {}
+
     /** A request to load the last proposal. */
     public record LoadImport(
             String graph,

@@ -13,7 +13,7 @@ public interface ImportEndpoints {
      * hedgerow import} does. The node keeps the files for the token until they are loaded, the
      * import is deleted, or half an hour has passed without a request. After that, and after a
      * restart, requests fail with {@code not_found}, and the caller sends the files again. An
-     * import has at most 50 files with 4 GiB together.
+     * import has at most 200 files with 4 GiB together.
      */
     Endpoint<SendImportFileRequest, Import.ImportFile> SEND_IMPORT_FILE =
             Endpoint.put(
@@ -28,8 +28,8 @@ public interface ImportEndpoints {
      * The request of {@link #SEND_IMPORT_FILE}.
      *
      * @param id an id that the caller chooses: letters, digits and hyphens
-     * @param file its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also
-     *     with .gz
+     * @param file its name. For a table, the ending says the format: csv, jsonl, ndjson, json or
+     *     parquet, also with .gz or .zst
      * @param graph in a fleet, every request of an import into an existing graph names it, so that
      *     the files go to its cell
      */
@@ -41,7 +41,9 @@ public interface ImportEndpoints {
     /**
      * Proposes types, keys and relationships for the files. The request has decisions that take the
      * place of what the node would find. With {@code graph}, the rows are for a graph that exists,
-     * and its schema gets what is new in them. Its last event is called {@code proposal}.
+     * and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher
+     * script, become a new open graph, and have no decisions. Its last event is called {@code
+     * proposal}.
      */
     Endpoint<ProposeImportRequest, Object> PROPOSE_IMPORT =
             Endpoint.post("/v1/imports/{import}/proposal", ProposeImportRequest.class, Object.class)

@@ -150,25 +150,31 @@ public record Query(
      */
     public record CheckQuery(String cypher, Optional<String> at) {}
 
-    /** The queries that run now, the oldest first. */
+    /** The open transactions, the oldest first. A query outside a session is one. */
     public record RunningQueries(List<RunningQuery> queries) {
         public RunningQueries {
             queries = List.copyOf(queries);
         }
 
         /**
-         * A query.
+         * A transaction.
          *
          * @param graph absent when the graph was deleted
-         * @param cypher the first 1,000 characters
-         * @param changes the branch that the query changes; absent for a query that only reads
+         * @param cypher the first 1,000 characters of its running statement; empty between two
+         * @param changes the branch that it changes; absent while it only reads
+         * @param idleMs the time since its last statement; 0 during one
+         * @param waitsFor the ids of the transactions that hold the lock it waits for
          */
         public record RunningQuery(
                 String id,
                 Optional<String> graph,
                 String cypher,
                 Instant since,
-                Optional<String> changes) {}
+                Optional<String> changes,
+                String actor,
+                long idleMs,
+                int locks,
+                List<String> waitsFor) {}
     }
 
     /**

@@ -48,7 +48,10 @@ public interface QueryEndpoints {
 
     record CheckQueryRequest(String graph, Query.CheckQuery body) {}
 
-    /** The queries that run now, the oldest first. */
+    /**
+     * The running queries and open transactions of all members, the oldest first. Those of other
+     * tokens need the right to administer.
+     */
     Endpoint<NoParameters, Query.RunningQueries> LIST_QUERIES =
             Endpoint.get("/v1/queries", NoParameters.class, Query.RunningQueries.class)
                     .at(Site.ALL_CELLS);
@@ -75,8 +78,8 @@ public interface QueryEndpoints {
             PageRequest page) {}
 
     /**
-     * Cancels a query. Its caller gets the problem {@code cancelled}. The query of another token
-     * needs the right to administer.
+     * Cancels a query, or rolls a transaction back. Its caller gets the problem {@code cancelled}.
+     * The query of another token needs the right to administer.
      */
     Endpoint<OfQuery, Query.RunningQueries.RunningQuery> CANCEL_QUERY =
             Endpoint.delete(

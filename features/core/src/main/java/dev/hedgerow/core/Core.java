@@ -33,6 +33,7 @@ public final class Core {
     private final BranchUseCases branches;
     private final RowUseCases rows;
     private final CypherUseCases cypher;
+    private final OpenTransactions transactions;
     private final OperationUseCases operationUseCases;
     private final TokenUseCases tokens;
     private final StorageUseCases storage;
@@ -79,6 +80,7 @@ public final class Core {
                                     .value());
                 });
         rows = new RowUseCases(engine, authorizer);
+        transactions = new OpenTransactions(engine.queries().running(), authorizer, cluster);
         var databases =
                 new Databases(
                         authorizer,
@@ -86,6 +88,7 @@ public final class Core {
                         catalog,
                         branches,
                         accessTokens,
+                        transactions,
                         () -> cluster.map(_ -> new Ids(environment).body()));
         cypher = new CypherUseCases(engine, authorizer, databases, staleness);
         operationUseCases = new OperationUseCases(engine, authorizer, once);
@@ -191,6 +194,10 @@ public final class Core {
 
     public CypherUseCases cypher() {
         return cypher;
+    }
+
+    public OpenTransactions transactions() {
+        return transactions;
     }
 
     public OperationUseCases operationUseCases() {

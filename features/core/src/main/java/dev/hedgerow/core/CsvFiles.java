@@ -61,10 +61,27 @@ public final class CsvFiles implements CsvSource {
 
     @Override
     public Records open(String url, char delimiter, ResourceAccount account) {
+        OpenFile file = begin(url, account);
+        file.parse(delimiter);
+        return file;
+    }
+
+    @Override
+    public InputStream bytes(String url, ResourceAccount account) {
+        OpenFile file = begin(url, account);
+        return new FilterInputStream(file.bytes) {
+            @Override
+            public void close() {
+                file.close();
+            }
+        };
+    }
+
+    private OpenFile begin(String url, ResourceAccount account) {
         URI uri = parse(url);
         var file = new OpenFile(uri, account);
         try {
-            file.begin(delimiter);
+            file.begin();
             return file;
         } catch (IOException e) {
             file.close();
@@ -142,7 +159,7 @@ public final class CsvFiles implements CsvSource {
             this.account = account;
         }
 
-        void begin(char delimiter) throws IOException {
+        void begin() throws IOException {
             if (open.incrementAndGet() > OPEN_MAX) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
@@ -156,6 +173,9 @@ public final class CsvFiles implements CsvSource {
             if (uri.getPath().endsWith(".gz")) {
                 bytes = new GZIPInputStream(bytes);
             }
+        }
+
+        void parse(char delimiter) {
             records =
                     Csv.fields(
                             new FilterInputStream(bytes) {

@@ -1,6 +1,8 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.database.host.Administration;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.database.host.Dependencies;
@@ -19,7 +21,6 @@ import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryCheck;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
-import dev.hedgerow.query.RunningQueries.RunningQuery;
 import dev.hedgerow.query.SlowQueryLog;
 import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.store.LostCommits;
@@ -28,7 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs queries and the transactions of sessions, lists queries, and cancels them. */
+/** Runs queries and the transactions of sessions. */
 public final class CypherUseCases {
 
     private final Authorizer authorizer;
@@ -63,13 +64,16 @@ public final class CypherUseCases {
      * @param readOnly whether a query that changes the graph is refused
      * @param message of the commit
      * @param key executes the changes at most once
+     * @param isOwn whether the caller has written the text. A stored query cannot administer with
+     *     the rights of whoever runs it.
      */
     public record Request(
             String at,
             QueryRequest query,
             boolean readOnly,
             Optional<String> message,
-            Optional<String> key) {}
+            Optional<String> key,
+            boolean isOwn) {}
 
     /** Runs a query. Changes need the right to write to the branch. */
     public QueryResponse query(Principal principal, String graph, Request request) {
@@ -97,28 +101,42 @@ public final class CypherUseCases {
                 queries.run(
                         open,
                         engine.past(open, address),
-                        request.query().chargedTo(principal.account()),
+                        bound(principal, open, address, request),
                         access);
         answer.command()
                 .ifPresent(command -> {
-                    if (principal.scope().queries().isPresent()) {
+                    if (!request.isOwn()) {
                         // only a row that was written past the checks of saving has such a text
                         throw HedgerowException.of(
                                 Failure.FORBIDDEN,
                                 "A stored query cannot change indexes, constraints or databases");
                     }
-                    boolean mayWrite = !request.readOnly() && request.query().merged().isEmpty();
-                    var _ =
-                            commands.execute(
-                                    new Commands.Call(
-                                            databases.access(principal), open, address, mayWrite),
-                                    command);
+                    var _ = commands.execute(call(principal, open, address, request), command);
                 });
         return new QueryResponse(
                 open.entry().name(),
                 request.at(),
                 answer,
                 staleness.of(open, address, answer.commit()));
+    }
+
+    private Commands.Call call(Principal principal, Graph graph, ViewAddress at, Request request) {
+        return new Commands.Call(
+                databases.access(principal),
+                graph,
+                at,
+                !request.readOnly() && request.query().merged().isEmpty());
+    }
+
+    private QueryRequest bound(Principal principal, Graph graph, ViewAddress at, Request request) {
+        Commands.Call call = call(principal, graph, at, request);
+        return request.query()
+                .chargedTo(principal.account())
+                .from(
+                        request.isOwn()
+                                ? new Administration(
+                                        engine, call, all -> commands.execute(call, all))
+                                : Dbms.only(principal.actor()));
     }
 
     /**
@@ -196,9 +214,16 @@ public final class CypherUseCases {
 
     /** Begins a transaction on a database of the caller. */
     public CheckedTransaction begin(
-            Principal principal, Database database, CheckedTransaction.Settings settings) {
+            Principal principal,
+            String user,
+            Database database,
+            CheckedTransaction.Settings settings) {
         return new CheckedTransaction(
-                engine, databases.access(principal), database.graph(), database.at(), settings);
+                engine,
+                databases.access(principal, Optional.of(user)),
+                database.graph(),
+                database.at(),
+                settings);
     }
 
     /** A later commit does not contain one that a restore has dropped. */
@@ -230,9 +255,7 @@ public final class CypherUseCases {
         var dependencies = new Dependencies(engine, databases.access(principal), open, address);
         Optional<QueryStream> planned =
                 queries.stream(
-                        open,
-                        engine.past(open, address),
-                        request.query().chargedTo(principal.account()));
+                        open, engine.past(open, address), bound(principal, open, address, request));
         planned.ifPresent(stream -> dependencies.add(stream.version().epoch()));
         return planned.map(stream ->
                 new QueryRows(
@@ -250,14 +273,6 @@ public final class CypherUseCases {
         dependencies.checkResult();
     }
 
-    /** The running queries on graphs that the caller may see, the oldest first. */
-    public List<RunningQuery> running(Principal principal) {
-        authorizer.check(principal, AccessLevel.READ, "list queries");
-        return queries.running().list(principal.tenant()).stream()
-                .filter(query -> authorizer.includes(principal, query.graph()))
-                .toList();
-    }
-
     /** Statistics of the queries that this node has run on graphs that the caller may see. */
     public List<SlowQueryLog.SlowQuery> slow(Principal principal, SlowQueryLog.Order order) {
         authorizer.check(principal, AccessLevel.READ, "list queries");
@@ -269,29 +284,5 @@ public final class CypherUseCases {
     /** The name of a graph; empty when it was deleted. */
     public Optional<String> name(GraphId graph) {
         return authorizer.name(graph);
-    }
-
-    /**
-     * Cancels a query. That of another token needs the right to administer.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException ENTITY_NOT_FOUND when no such query runs
-     */
-    public RunningQuery cancel(Principal principal, String id) {
-        Optional<RunningQuery> found =
-                running(principal).stream().filter(query -> query.id().equals(id)).findFirst();
-        found.ifPresent(query -> checkCancel(principal, query));
-        return queries.running().cancel(found.isPresent() ? principal.tenant() : "", id);
-    }
-
-    private void checkCancel(Principal principal, RunningQuery query) {
-        if (!query.owner().equals(principal.account())) {
-            authorizer.check(
-                    principal, AccessLevel.ADMINISTER, "cancel the query of another token");
-        }
-        query.changes()
-                .ifPresent(branch -> {
-                    String graph = query.graph().value();
-                    var _ = authorizer.branch(principal, "cancel this query", graph, branch);
-                });
     }
 }

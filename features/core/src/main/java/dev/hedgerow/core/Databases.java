@@ -1,19 +1,25 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Router;
 import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.Commands;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Origin;
+import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -30,12 +36,17 @@ final class Databases {
     private static final CellLink.Method<Address, String> CREATE =
             new CellLink.Method<>("database.create", Address.class, String.class);
 
+    private static final CellLink.Method<Address, String> DROP =
+            new CellLink.Method<>("database.drop", Address.class, String.class);
+    private static final int PAGE = 1_000;
+
     private final Authorizer authorizer;
     private final GraphUseCases graphs;
     private final BranchUseCases branches;
 
     private final GraphLocator fleet;
     private final AccessTokens tokens;
+    private final OpenTransactions transactions;
     private final Supplier<Optional<String>> commitKeys;
 
     private record Address(Principal principal, String address) {}
@@ -49,8 +60,10 @@ final class Databases {
             GraphUseCases graphs,
             BranchUseCases branches,
             AccessTokens tokens,
+            OpenTransactions transactions,
             Supplier<Optional<String>> commitKeys) {
         this.tokens = tokens;
+        this.transactions = transactions;
         this.commitKeys = commitKeys;
         this.fleet = fleet;
         this.authorizer = authorizer;
@@ -58,15 +71,41 @@ final class Databases {
         this.branches = branches;
         fleet.link().serve(EXISTS, request -> existsHere(request.principal(), request.address()));
         fleet.link().serve(CREATE, request -> createHere(request.principal(), request.address()));
+        fleet.link().serve(DROP, request -> dropHere(request.principal(), request.address()));
     }
 
     /** See {@link CypherUseCases#locate}. */
     public CypherUseCases.Location locate(Principal principal, String user, Optional<String> name) {
-        boolean isHome =
-                name.map(text ->
-                                text.equals(HOME) || (text.equals(SYSTEM) && !hasSystem(principal)))
-                        .orElse(true);
-        String address = isHome ? home(principal, user) : name.orElseThrow();
+        String address = resolve(principal, user, name.orElse(HOME));
+        try {
+            return open(principal, name, address);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.GRAPH_NOT_FOUND || !name.equals(Optional.of(SYSTEM))) {
+                throw e;
+            }
+            // commands need a session on some graph, which must not write to it
+            Placement any =
+                    fleet.graphs(principal, "*", Optional.empty(), 1).stream()
+                            .findAny()
+                            .orElseThrow(() -> e);
+            CypherUseCases.Location found = open(principal, name, any.name());
+            return found instanceof Database here
+                    ? new Database(
+                            SYSTEM,
+                            here.graph(),
+                            new ViewAddress.AtCommit(here.graph().head(Branch.MAIN)))
+                    : found;
+        }
+    }
+
+    private String resolve(Principal principal, String user, String name) {
+        return name.equals(HOME) || (name.equals(SYSTEM) && !hasSystem(principal))
+                ? home(principal, user)
+                : name;
+    }
+
+    private CypherUseCases.Location open(
+            Principal principal, Optional<String> name, String address) {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
         Optional<Graph> here = find(principal, parsed.graph());
         if (here.isPresent()) {
@@ -195,15 +234,37 @@ final class Databases {
         return address;
     }
 
-    /** The rights of a token, as the database asks for them. */
-    Access access(Principal principal) {
-        return new TokenAccess(principal);
+    private String dropHere(Principal principal, String address) {
+        ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
+        var _ =
+                address.contains("@")
+                        ? branches.delete(
+                                principal,
+                                parsed.graph(),
+                                Commands.branch(parsed),
+                                Optional.empty())
+                        : graphs.delete(principal, parsed.graph(), Optional.empty());
+        return address;
     }
 
-    private final class TokenAccess implements Access {
-        private final Principal principal;
+    /** The rights of a token, as the database asks for them. */
+    Access access(Principal principal) {
+        return access(principal, Optional.empty());
+    }
 
-        TokenAccess(Principal principal) {
+    /**
+     * @param user of a connection, which gives it a home database
+     */
+    Access access(Principal principal, Optional<String> user) {
+        return new TokenAccess(principal, user);
+    }
+
+    private final class TokenAccess implements Access, Dbms.Catalog {
+        private final Principal principal;
+        private final Optional<String> user;
+
+        TokenAccess(Principal principal, Optional<String> user) {
+            this.user = user;
             this.principal = principal;
         }
 
@@ -242,6 +303,54 @@ final class Databases {
             if (addsRule && !principal.right().includes(AccessLevel.ADMINISTER)) {
                 authorizer.checkStorage(principal);
             }
+        }
+
+        @Override
+        public Dbms.Catalog catalog() {
+            return this;
+        }
+
+        @Override
+        public String right() {
+            return principal.right().name().toLowerCase(Locale.ROOT);
+        }
+
+        @Override
+        public Optional<String> home() {
+            return user.map(name -> Databases.this.home(principal, name));
+        }
+
+        @Override
+        public String resolve(String name) {
+            return user.map(each -> Databases.this.resolve(principal, each, name)).orElse(name);
+        }
+
+        @Override
+        public List<String> graphs(Optional<String> after) {
+            return fleet.graphs(principal, "*", after, PAGE).stream().map(Placement::name).toList();
+        }
+
+        @Override
+        public List<Dbms.Transaction> transactions() {
+            return transactions.list(principal).stream().map(this::shown).toList();
+        }
+
+        @Override
+        public Optional<Dbms.Transaction> terminate(String id) {
+            return transactions.cancel(principal, id).map(this::shown);
+        }
+
+        private Dbms.Transaction shown(RunningQueries.RunningQuery query) {
+            return query.on(authorizer.name(query.graph()).orElse(query.graph().value()));
+        }
+
+        @Override
+        public void drop(String address) {
+            int cell =
+                    fleet.router()
+                            .owner(principal.tenant(), ViewAddress.OfGraph.parse(address).graph())
+                            .cell();
+            var _ = fleet.link().call(cell, DROP, new Address(principal, address));
         }
 
         @Override

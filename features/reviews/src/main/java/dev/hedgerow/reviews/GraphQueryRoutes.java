@@ -217,7 +217,8 @@ final class GraphQueryRoutes {
                                 .or(() ->
                                         Optional.of(
                                                 "Run the query '%.100s'".formatted(query.name()))),
-                        call.key());
+                        call.key(),
+                        false);
         return replies.answer(call, found.graph().value(), form, request, run.waitForVectors());
     }
 

@@ -1,5 +1,7 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.imports.GraphFormat;
+import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.Proposal;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,7 +34,7 @@ import java.util.regex.Pattern;
  * <p>{@link #close} ends the running request at its next report of progress.
  */
 final class ImportFolder implements AutoCloseable {
-    private static final int FILES_MAX = 50;
+    private static final int FILES_MAX = 200;
     private static final int NAME_MAX = 100;
     private static final long BYTES_MAX = 4L << 30;
     private static final int BUFFER = 1 << 16;
@@ -85,6 +88,10 @@ final class ImportFolder implements AutoCloseable {
     private static HedgerowException cancelled() {
         return HedgerowException.of(
                 Failure.CANCELLED, "The import was cancelled, and nothing was written");
+    }
+
+    boolean isCancelled() {
+        return ended;
     }
 
     /** Fails if the import was cancelled. Long parts call it often. */
@@ -166,6 +173,55 @@ final class ImportFolder implements AutoCloseable {
             Function<Path, InputFile> inputs,
             ImportOptions options,
             Optional<Function<Path, Schema>> known) {
+        return convert(rows -> {
+            List<InputFile> all = paths().stream().map(inputs).toList();
+            Proposal made;
+            if (known.isEmpty()) {
+                made = Proposal.of(all, options, rows);
+            } else {
+                Path export = rows.resolve("current.jsonl");
+                Schema schema = known.get().apply(export);
+                var update =
+                        new ImportOptions(
+                                options.repeated(),
+                                options.missing(),
+                                options.sync(),
+                                Optional.of(export));
+                made = Proposal.of(all, schema, update, rows);
+            }
+            proposal = Optional.of(new Converted(made.schema(), made.rows()));
+            return made;
+        });
+    }
+
+    /** The format of the files, unless they are tables. */
+    Optional<GraphFormat> format() {
+        return use(() -> {
+            try {
+                return GraphFormat.of(paths());
+            } catch (HedgerowException e) {
+                throw named(e);
+            }
+        });
+    }
+
+    /**
+     * Like {@link #propose} for files with a {@link #format}. The reader gets them, and a folder
+     * for the rows.
+     */
+    GraphRows proposeGraph(BiFunction<List<Path>, Path, GraphRows> reader) {
+        return convert(rows -> {
+            GraphRows made = reader.apply(paths(), rows);
+            proposal = Optional.of(new Converted(made.schema(), List.of(made.rows())));
+            return made;
+        });
+    }
+
+    private List<Path> paths() {
+        return files.keySet().stream().map(path.resolve("files")::resolve).toList();
+    }
+
+    private <T> T convert(Function<Path, T> conversion) {
         return use(() -> {
             if (files.isEmpty()) {
                 throw missing();
@@ -173,28 +229,8 @@ final class ImportFolder implements AutoCloseable {
             Path rows = path.resolve("rows");
             DurableFiles.delete(rows);
             proposal = Optional.empty();
-            List<InputFile> all =
-                    files.keySet().stream()
-                            .map(name -> inputs.apply(path.resolve("files").resolve(name)))
-                            .toList();
             try {
-                Files.createDirectories(rows);
-                Proposal made;
-                if (known.isEmpty()) {
-                    made = Proposal.of(all, options, rows);
-                } else {
-                    Path export = rows.resolve("current.jsonl");
-                    Schema schema = known.get().apply(export);
-                    var update =
-                            new ImportOptions(
-                                    options.repeated(),
-                                    options.missing(),
-                                    options.sync(),
-                                    Optional.of(export));
-                    made = Proposal.of(all, schema, update, rows);
-                }
-                proposal = Optional.of(new Converted(made.schema(), made.rows()));
-                return made;
+                return conversion.apply(Files.createDirectories(rows));
             } catch (IOException e) {
                 throw HedgerowException.ofFile(e, "The rows of the import cannot be written");
             } catch (HedgerowException e) {

@@ -1,9 +1,11 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.imports.ProposedTable;
 import dev.hedgerow.imports.RowProblem;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param unused files without rows
  * @param queries Cypher queries for the graph, the best ones first
  * @param samples the first rows of each file
+ * @param graph in place of tables, for files that describe a graph
  */
 public record ImportProposal(
         String schema,
@@ -21,4 +24,5 @@ public record ImportProposal(
         List<RowProblem> problems,
         List<String> unused,
         List<String> queries,
-        Map<String, List<Map<String, @Nullable Object>>> samples) {}
+        Map<String, List<Map<String, @Nullable Object>>> samples,
+        Optional<Import.ProposedGraph> graph) {}

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.FileChoice;
 import dev.hedgerow.api.Import.ImportChoices;
 import dev.hedgerow.api.Import.ImportEnded;
@@ -17,8 +18,11 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
+import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.imports.GraphFormat;
+import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
@@ -26,6 +30,7 @@ import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -55,12 +60,18 @@ final class ImportRoutes {
     private static final int SAMPLE = 5;
     private static final int NAME_CHARACTERS = 6;
     private static final int ROWS_PER_REPORT = 1000;
+    private static final List<String> QUERIES =
+            List.of("MATCH p = ()-->() RETURN p LIMIT 25", "MATCH (n) RETURN n LIMIT 25");
 
     private final ImportLoad.Target target;
     private final ImportFolders folders;
     private final Ids ids;
 
-    ImportRoutes(ImportLoad.Target target, Path uploads, Environment environment) {
+    private final Engine engine;
+
+    ImportRoutes(ImportLoad.Target target, Path uploads, Engine engine) {
+        this.engine = engine;
+        Environment environment = engine.environment();
         this.target = target;
         this.folders = new ImportFolders(uploads, environment);
         this.ids = new Ids(environment);
@@ -115,24 +126,77 @@ final class ImportRoutes {
                                                         account.bind(() ->
                                                                 proposed(
                                                                         principal, body, folder,
-                                                                        account, progress)))));
+                                                                        progress)))));
     }
 
     private ImportProposal proposed(
             Principal principal,
             ImportChoices body,
             ImportFolder folder,
-            ResourceAccount account,
             InputFile.Progress client) {
         InputFile.Progress progress =
                 (file, bytes, total) -> {
                     folder.checkOpen();
                     var _ =
-                            account.offCpu(() -> {
-                                client.read(file, bytes, total);
-                                return file;
-                            });
+                            ResourceAccount.current()
+                                    .offCpu(() -> {
+                                        client.read(file, bytes, total);
+                                        return file;
+                                    });
                 };
+        return folder.format()
+                .map(format -> proposedGraph(format, body, folder, progress))
+                .orElseGet(() -> proposedTables(principal, body, folder, progress));
+    }
+
+    private ImportProposal proposedGraph(
+            GraphFormat format,
+            ImportChoices body,
+            ImportFolder folder,
+            InputFile.Progress progress) {
+        if (body.graph().isPresent()
+                || !body.files().orElse(Map.of()).isEmpty()
+                || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
+                || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
+            throw Call.invalid(
+                    "The files are %s, which becomes a new graph as it is: choose a name that is free, and no options"
+                            .formatted(format.title()));
+        }
+        GraphRows read =
+                folder.proposeGraph((files, rows) ->
+                        format == GraphFormat.CYPHER
+                                ? ScriptSandbox.run(
+                                        engine, files, rows, progress, folder::isCancelled)
+                                : format.read(files, rows, progress));
+        if (read.nodes() == 0 && Schemas.print(read.schema()).equals(Schemas.OPEN)) {
+            throw HedgerowException.of(
+                    Failure.ROWS_INVALID,
+                    "The files are %s without any node".formatted(format.title()));
+        }
+        var graph =
+                new Import.ProposedGraph(
+                        read.format(),
+                        read.nodes(),
+                        read.relationships(),
+                        read.labels(),
+                        read.types(),
+                        read.notes());
+        return new ImportProposal(
+                Schemas.print(read.schema()),
+                List.of(),
+                List.of(),
+                List.of(),
+                QUERIES,
+                Map.of(),
+                Optional.of(graph));
+    }
+
+    private ImportProposal proposedTables(
+            Principal principal,
+            ImportChoices body,
+            ImportFolder folder,
+            InputFile.Progress progress) {
+        ResourceAccount account = ResourceAccount.current();
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         var options =
                 new ImportOptions(
@@ -167,7 +231,8 @@ final class ImportRoutes {
                 proposal.problems(),
                 proposal.unused(),
                 proposal.queries(),
-                samples);
+                samples,
+                Optional.empty());
     }
 
     private static InputFile input(

@@ -77,7 +77,7 @@ public final class Reviews implements Feature {
                                         .routes(),
                                 new ReleaseRoutes(releases, core.operationUseCases()).routes(),
                                 new LockRoutes(releases).routes(),
-                                new ImportRoutes(target, uploads, core.environment()).routes()));
+                                new ImportRoutes(target, uploads, core.engine()).routes()));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,15 @@ public final class JsonObjects {
 
     /** Reads a stream with one JSON array of such objects. */
     public static RowSource ofArray(InputStream stream, String name, OptionalLong bytesTotal) {
-        return new JsonArraySource(new Input(stream, name, bytesTotal));
+        return new JsonArraySource(new Input(stream, name, bytesTotal), Set.of());
+    }
+
+    /**
+     * Reads a stream with one JSON object. The rows are the objects in some of its arrays, whose
+     * names are their types.
+     */
+    public static RowSource ofMembers(InputStream stream, String name, Set<String> arrays) {
+        return new JsonArraySource(new Input(stream, name, OptionalLong.empty()), arrays);
     }
 
     private static Row row(SourceLocation place, String line) {

@@ -2,9 +2,11 @@ package dev.hedgerow.files;
 
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,15 @@ public final class RowWriter implements AutoCloseable {
     /** Writes an empty line, which readers skip. So a row can have the same line as its source. */
     public void writeBlank() {
         generator.writeRaw('\n');
+    }
+
+    /** A raw value as JSON. */
+    public static String json(Object value) {
+        var bytes = new ByteArrayOutputStream();
+        try (var writer = new RowWriter(bytes, "JSON")) {
+            writer.write(value);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
     }
 
     /** The number of written rows. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports;
 
+import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.kernel.HedgerowException;
@@ -46,7 +47,7 @@ final class RowFiles implements AutoCloseable {
     private Target create(String name) {
         try {
             // a load would unpack a file of that name
-            String plain = name.replaceFirst("(?i)(?<=.)(\\.gz)+$", "");
+            String plain = Compression.plainName(name);
             Path file = Files.createDirectories(folder.resolve("" + files.size())).resolve(plain);
             files.add(file);
             var stream = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);

@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.Environment;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -24,12 +25,17 @@ public final class BoltServer implements AutoCloseable {
      *
      * @param tls for each new connection; empty for connections in clear text
      * @param version of this build
+     * @param origins of the web pages that may connect over WebSocket, such as {@code
+     *     https://app.example}
+     * @param anonymous gives the token of clients without a password; empty if each needs one
      */
     public record Settings(
             InetSocketAddress address,
             Optional<Supplier<SSLContext>> tls,
             BoltLimits limits,
-            String version) {}
+            String version,
+            Set<String> origins,
+            Optional<Supplier<String>> anonymous) {}
 
     /** Receives the outcome of each request, for metrics. */
     @FunctionalInterface

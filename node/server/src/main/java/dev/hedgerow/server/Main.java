@@ -48,6 +48,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * {@code hedgerow up}: runs a node until it is stopped. When the node is ready, it prints a line
@@ -333,7 +334,11 @@ public final class Main {
                         new InetSocketAddress(configuration.bind(), requested.port()),
                         tls.map(Function.identity()),
                         BoltLimits.DEFAULT,
-                        buildVersion());
+                        buildVersion(),
+                        requested.origins(),
+                        Optional.<Supplier<String>>of(
+                                        new NodeFiles(configuration.data(), home())::readToken)
+                                .filter(_ -> requested.isAnonymous()));
         try {
             return Optional.of(
                     BoltEndpoint.open(

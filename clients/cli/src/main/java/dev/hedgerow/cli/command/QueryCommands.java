@@ -120,7 +120,9 @@ public final class QueryCommands {
         return 0;
     }
 
-    @Command(name = "queries", description = "List the running queries, or cancel one")
+    @Command(
+            name = "queries",
+            description = "List the running queries and open transactions, or cancel one")
     int queries(
             @Option(
                             names = "--cancel",
@@ -135,15 +137,28 @@ public final class QueryCommands {
         return session.answer(
                 session.node().call(QueryEndpoints.LIST_QUERIES).queries(),
                 running -> {
-                    Table table = Table.of("ID", "GRAPH", "SINCE", "QUERY");
+                    Table table =
+                            Table.of("ID", "GRAPH", "ACTOR", "SINCE", "STATE", "LOCKS", "QUERY");
                     running.forEach(query ->
                             table.row(
                                     query.id(),
                                     query.graph().orElse("deleted"),
+                                    query.actor(),
                                     TextFormat.moment(query.since()),
+                                    state(query),
+                                    String.valueOf(query.locks()),
                                     query.cypher()));
                     session.table(table, "No query is running.");
                 });
+    }
+
+    private static String state(Query.RunningQueries.RunningQuery query) {
+        if (!query.waitsFor().isEmpty()) {
+            return "waits for " + String.join(", ", query.waitsFor());
+        }
+        return query.cypher().isEmpty()
+                ? "idle for %d s".formatted(query.idleMs() / 1_000)
+                : "running";
     }
 
     @Command(name = "find", description = "Find nodes or edges by property values")

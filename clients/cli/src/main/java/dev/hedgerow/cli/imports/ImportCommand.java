@@ -7,13 +7,19 @@ import dev.hedgerow.cli.terminal.ProgressBar;
 import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.connectors.Connectors;
+import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.kernel.Failure;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,12 +34,15 @@ public final class ImportCommand {
 
             It proposes types, keys and edges, writes them to GRAPH.pg, creates the graph and
             loads the files. If GRAPH.pg exists, it is used. A later import of newer files shows
-            what changes. Columns are mapped as with 'hedgerow load'.
+            what changes. Columns are mapped as with 'hedgerow load'. Cypher scripts, the exports
+            of APOC, Kuzu and LDBC, GML, edge lists, node-link JSON, N-Triples and the MCP memory
+            file become an open graph.
 
             Examples:
               hedgerow import shop customers.csv products.csv orders.csv
               hedgerow import shop customers.csv:name=full_name,_=internal_note orders.jsonl
               hedgerow import shop customers.csv --sync
+              hedgerow import movies movies.cypher
               HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
 
@@ -90,27 +99,85 @@ public final class ImportCommand {
             @Mixin DatabaseOptions database,
             @Mixin FileOptions fileOptions)
             throws IOException {
-        List<String> words = nulls == null ? List.of() : nulls;
+
         boolean exists = exists(graphAddress);
         database.requireFor(files.getFirst());
+        boolean hasOptions =
+                sync
+                        || missing != MissingNodes.CREATE
+                        || repeated != null
+                        || mark != null
+                        || nulls != null
+                        || fileOptions.isGiven();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
-            boolean hasOptions = sync || missing != MissingNodes.CREATE || repeated != null;
-            return copy(
-                    graphAddress,
-                    files,
-                    database,
-                    exists,
-                    hasOptions || mark != null || nulls != null || fileOptions.isGiven());
+            return copy(graphAddress, files, database, exists, hasOptions);
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            List<InputFile> inputs = fileOptions.apply(inputs(files, words, mark, bar));
+            List<InputFile> inputs =
+                    fileOptions.apply(
+                            inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar));
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             var context = new ImportContext(session, graphAddress, inputs, rules, bar);
-            return exists
-                    ? new GraphUpdate(context).run(folder.path())
-                    : new GraphCreation(context).run(folder.path());
+            return run(context, exists, hasOptions, folder.path());
         }
+    }
+
+    private static int run(ImportContext context, boolean exists, boolean hasOptions, Path folder)
+            throws IOException {
+        List<Path> paths = context.files().stream().map(InputFile::path).toList();
+        Optional<GraphFormat> format = GraphFormat.of(paths);
+        if (format.isEmpty()) {
+            return exists
+                    ? new GraphUpdate(context).run(folder)
+                    : new GraphCreation(context).run(folder);
+        }
+        if (hasOptions
+                || context.files().stream()
+                        .anyMatch(file -> !file.targets().isEmpty() || !file.leftOut().isEmpty())) {
+            throw UsageErrors.of(
+                    "The files are %s, which is imported as it is: leave out options and mappings"
+                            .formatted(format.get().title()));
+        }
+        if (exists || context.address().at().isPresent()) {
+            throw UsageErrors.of(
+                    "The files are %s, which becomes a new graph: choose a name that is free, without a branch%s"
+                            .formatted(
+                                    format.get().title(),
+                                    format.get() == GraphFormat.CYPHER
+                                            ? ", or run 'hedgerow shell GRAPH < FILE'"
+                                            : ""));
+        }
+        if (paths.stream().map(Path::getFileName).distinct().count() < paths.size()) {
+            throw UsageErrors.of("Two of the files have the same name: rename one");
+        }
+        return new GraphFileImport(context, paths).run();
+    }
+
+    /** A directory stands for its files and those of its subdirectories, except hidden ones. */
+    private static List<String> expanded(List<String> arguments) throws IOException {
+        var files = new ArrayList<String>();
+        for (String each : arguments) {
+            if (!new File(each).isDirectory()) {
+                files.add(each);
+                continue;
+            }
+            try (Stream<Path> found = Files.walk(Path.of(each), 2)) {
+                found.filter(file ->
+                                Files.isRegularFile(file)
+                                        && !Path.of(each)
+                                                .relativize(file)
+                                                .toString()
+                                                .matches("(.*/)?[._].*"))
+                        .map(Path::toString)
+                        .sorted()
+                        .forEach(files::add);
+            }
+        }
+        if (files.isEmpty()) {
+            throw UsageErrors.of("%s has no files".formatted(arguments.getFirst()));
+        }
+        return files;
     }
 
     private static List<InputFile> inputs(

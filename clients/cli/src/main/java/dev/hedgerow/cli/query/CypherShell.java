@@ -1,7 +1,8 @@
 package dev.hedgerow.cli.query;
 
-import dev.hedgerow.cli.query.StatementReader.Statement;
 import dev.hedgerow.client.ClientException;
+import dev.hedgerow.files.CypherScript;
+import dev.hedgerow.files.CypherScript.Statement;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class CypherShell {
      * @throws HedgerowException INVALID_REQUEST for an unknown command, before anything has run
      */
     public boolean run(String text, Consumer<String> stopped) {
-        List<Statement> all = StatementReader.read(text);
+        List<Statement> all = CypherScript.read(text);
         List<Statement> statements =
                 all.stream().takeWhile(each -> !EXITS.contains(each.text())).toList();
         for (Statement each : statements) {
@@ -120,7 +121,7 @@ public final class CypherShell {
         @Override
         public ParsedLine parse(String line, int cursor, ParseContext context) {
             if (context == ParseContext.ACCEPT_LINE
-                    && !StatementReader.read(line).stream().allMatch(Statement::isEnded)) {
+                    && !CypherScript.read(line).stream().allMatch(Statement::isEnded)) {
                 throw new EOFError(-1, -1, "The query has no semicolon yet", ";");
             }
             return super.parse(line, cursor, ParseContext.UNSPECIFIED);

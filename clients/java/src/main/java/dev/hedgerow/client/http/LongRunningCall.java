@@ -34,25 +34,36 @@ public final class LongRunningCall {
             Transport transport,
             HttpRequest.Builder request,
             Consumer<Operation.Progress> progress) {
+        return await(transport, request, WriteResult.class, progress);
+    }
+
+    /** The same for another result. */
+    public static <R> R await(
+            Transport transport,
+            HttpRequest.Builder request,
+            Class<R> result,
+            Consumer<Operation.Progress> progress) {
         return transport.call(
                 request.setHeader("Accept", "text/event-stream"),
                 response ->
                         Transport.header(response, "Content-Type")
                                         .orElse("")
                                         .startsWith("text/event")
-                                ? readEvents(response, progress)
-                                : transport.json(WriteResult.class).read(response));
+                                ? readEvents(response, result, progress)
+                                : transport.json(result).read(response));
     }
 
-    private static WriteResult readEvents(
-            HttpResponse<InputStream> response, Consumer<Operation.Progress> progress)
+    private static <R> R readEvents(
+            HttpResponse<InputStream> response,
+            Class<R> result,
+            Consumer<Operation.Progress> progress)
             throws IOException {
         try (Events events = new Events(response.body())) {
             for (Events.Event event = events.next(); event != null; event = events.next()) {
                 switch (event.name()) {
                     case "progress" -> progress.accept(event.read(Operation.Progress.class));
-                    case "written" -> {
-                        return event.read(WriteResult.class);
+                    case "written", "proposal" -> {
+                        return event.read(result);
                     }
                     case "problem" -> throw ClientException.of(200, event.read(Problem.class));
                     default -> {}

@@ -2,6 +2,7 @@ package dev.hedgerow.columns.reference;
 
 import dev.hedgerow.columns.reference.ReferenceGraph.Node;
 import dev.hedgerow.columns.reference.ReferenceGraph.Relationship;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet.Cursor;
 import dev.hedgerow.cypher.GraphData;
@@ -10,7 +11,9 @@ import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Projection;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.StatementContext;
 import dev.hedgerow.cypher.parser.CypherParser;
+import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Environment;
 import java.time.Duration;
@@ -73,8 +76,14 @@ public final class ReferenceEngine {
             String text, Map<String, @Nullable Object> parameters) {
         var clock = environment.clock();
         var budget = new Budget(clock, clock.deadline(Duration.ofMinutes(5)), Long.MAX_VALUE);
-        var context = new CallContext(source, budget, clock, environment.random());
-        Query query = (Query) CypherParser.parse(text, budget);
+        var context =
+                new CallContext(
+                        source,
+                        budget,
+                        clock,
+                        environment.random(),
+                        new StatementContext(Dbms.NONE, Procedures.STANDARD, budget));
+        Query query = CypherParser.parse(text, budget).statement().query();
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =
                 last.projection().items().stream().map(Projection.Item::name).toList();

@@ -2,6 +2,7 @@ package dev.hedgerow.columns.reference;
 
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Cypher;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.IdleCpus;
 import dev.hedgerow.cypher.MemoryGraph;
@@ -14,7 +15,9 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.SpillSpace;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.StatementContext;
 import dev.hedgerow.cypher.parser.CypherParser;
+import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
@@ -119,9 +122,13 @@ final class ResultComparison {
                         LIMITS.maxBytes());
         var context =
                 new CallContext(
-                        new MemoryGraph(), budget, environment.clock(), environment.random());
+                        new MemoryGraph(),
+                        budget,
+                        environment.clock(),
+                        environment.random(),
+                        new StatementContext(Dbms.NONE, Procedures.STANDARD, budget));
         try {
-            Query parsed = (Query) CypherParser.parse(query.text(), budget);
+            Query parsed = CypherParser.parse(query.text(), budget).statement().query();
             var interpreter =
                     new Interpreter(
                             plain, nullable(RandomQuery.parameters()), context, mistakes, workMax);

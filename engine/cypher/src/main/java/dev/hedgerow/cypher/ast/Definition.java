@@ -56,6 +56,7 @@ public record Definition(
             case Command.Drop drop -> new Command.Drop(text, drop.isIndex(), drop.ifExists());
             case Command.CreateDatabase create ->
                     new Command.CreateDatabase(text, create.ifNotExists());
+            case Command.DropDatabase drop -> new Command.DropDatabase(text, drop.ifExists());
         };
     }
 }

@@ -35,8 +35,17 @@ public final class BatchedQuery {
     private static final Variable ROW = new Variable(" row", AT);
     private static final String INDEX = " index";
 
-    private final List<Stage> stages;
+    private final List<Step> stages;
     private final PreparedQuery last;
+
+    /** A part that commits, and returns the detached rows for the next one. */
+    private sealed interface Step permits Stage, ProcedureStage {}
+
+    /**
+     * @param input the clauses up to a procedure that commits by itself, and its call
+     */
+    private record ProcedureStage(PreparedQuery input, PreparedQuery reader, PreparedQuery writer)
+            implements Step {}
 
     /**
      * One {@code IN TRANSACTIONS}. Its queries return one column, which is a list.
@@ -52,7 +61,8 @@ public final class BatchedQuery {
             boolean keepsRows,
             PreparedQuery input,
             PreparedQuery settings,
-            PreparedQuery batch) {}
+            PreparedQuery batch)
+            implements Step {}
 
     /**
      * @param clauses of a query that has been checked
@@ -62,34 +72,31 @@ public final class BatchedQuery {
             List<Clause> clauses,
             List<BatchScope> scopes,
             Function<List<Clause>, PreparedQuery> planner) {
-        var found = new ArrayList<Stage>();
+        var found = new ArrayList<Step>();
         List<Clause> pending = new ArrayList<>();
         for (int at = 0; at < clauses.size(); at++) {
             Clause clause = clauses.get(at);
-            if (!(clause instanceof Clause.InTransactions batched)) {
+            if (found.size() == scopes.size()
+                    || !scopes.get(found.size()).clause().equals(clause)) {
                 pending.add(clause);
                 continue;
             }
             BatchScope scope = scopes.get(found.size());
-            List<Clause> batch = attached(joined(scope.variables(), List.of(INDEX)));
-            batch.add(batched.call());
-            found.add(
-                    new Stage(
-                            batched,
-                            scope.columns().size(),
-                            at < clauses.size() - 1,
-                            planner.apply(detached(pending, variables(scope.variables()))),
-                            planner.apply(
-                                    detached(
-                                            List.of(),
-                                            List.of(
-                                                    batched.rows(),
-                                                    batched.concurrency(),
-                                                    batched.retrySeconds()))),
-                            planner.apply(
-                                    detached(
-                                            batch,
-                                            variables(joined(List.of(INDEX), scope.columns()))))));
+            if (!(clause instanceof Clause.InTransactions batched)) {
+                pending.add(clause);
+                found.add(
+                        new ProcedureStage(
+                                planner.apply(detached(pending, variables(scope.variables()))),
+                                planner.apply(nested(DetachedValues.READ)),
+                                planner.apply(nested(DetachedValues.WRITE))));
+                pending = attached(scope.variables());
+                if (clauses.size() == 1) {
+                    pending.add(returned(scope.columns()));
+                }
+                continue;
+            }
+
+            found.add(stage(batched, scope, at < clauses.size() - 1, pending, planner));
             pending =
                     attached(
                             joined(
@@ -104,6 +111,49 @@ public final class BatchedQuery {
                         clauses.getLast() instanceof Clause.InTransactions
                                 ? List.of(new Clause.Return(projection(List.of())))
                                 : pending);
+    }
+
+    private static Stage stage(
+            Clause.InTransactions batched,
+            BatchScope scope,
+            boolean keepsRows,
+            List<Clause> before,
+            Function<List<Clause>, PreparedQuery> planner) {
+        List<Clause> batch = attached(joined(scope.variables(), List.of(INDEX)));
+        batch.add(batched.call());
+        return new Stage(
+                batched,
+                scope.columns().size(),
+                keepsRows,
+                planner.apply(detached(before, variables(scope.variables()))),
+                planner.apply(
+                        detached(
+                                List.of(),
+                                List.of(
+                                        batched.rows(),
+                                        batched.concurrency(),
+                                        batched.retrySeconds()))),
+                planner.apply(detached(batch, variables(joined(List.of(INDEX), scope.columns())))));
+    }
+
+    /** The query that runs a text with detached parameters; see {@link Batching}. */
+    private static List<Clause> nested(String procedure) {
+        return List.of(call(procedure, new Parameter(ROWS, AT)), returned(List.of(ROW.name())));
+    }
+
+    private static Clause returned(List<String> names) {
+        return new Clause.Return(
+                projection(
+                        names.stream()
+                                .map(each ->
+                                        new Projection.Item(
+                                                new Variable(each, AT), each.strip(), AT))
+                                .toList()));
+    }
+
+    /** Whether all changes are those of procedures. */
+    public boolean isOfProcedures() {
+        return !last.isUpdate() && stages.stream().allMatch(ProcedureStage.class::isInstance);
     }
 
     private static <T> List<T> joined(List<T> first, List<T> second) {
@@ -164,17 +214,27 @@ public final class BatchedQuery {
             Clock clock) {
         List<List<@Nullable Object>> rows = List.of();
         Counters counters = Counters.NONE;
-        for (Stage stage : stages) {
-            var run = new StageRun(stage, transactions, parameters, budget, clock);
-            rows = run.run(rows);
-            counters = counters.plus(run.counters());
+        for (Step step : stages) {
+            switch (step) {
+                case Stage stage -> {
+                    var run = new StageRun(stage, transactions, parameters, budget, clock);
+                    rows = run.run(rows);
+                    counters = counters.plus(run.counters());
+                }
+                case ProcedureStage stage -> {
+                    var batching =
+                            new Batching(transactions, stage.reader(), stage.writer(), budget);
+                    rows = batching.run(stage.input(), with(parameters, rows));
+                    counters = counters.plus(batching.counters());
+                }
+            }
         }
         return new Remainder(last, with(parameters, rows), counters);
     }
 
     /** The parameters of a query that begins with some rows. */
     static Map<String, @Nullable Object> with(
-            Map<String, @Nullable Object> parameters, List<List<@Nullable Object>> rows) {
+            Map<String, @Nullable Object> parameters, List<?> rows) {
         var all = new HashMap<String, @Nullable Object>(parameters);
         all.put(ROWS, rows);
         return all;

@@ -103,7 +103,12 @@ final class StageRun {
         return output;
     }
 
-    private static List<@Nullable Object> values(List<@Nullable Object> row) {
+    /** A deadline, a lost right or an unknown outcome is not the fault of a batch's rows. */
+    static boolean isOfBatch(HedgerowException e) {
+        return e.failure().kind() == Failure.Kind.REFUSED || TRANSIENT.contains(e.failure());
+    }
+
+    static List<@Nullable Object> values(List<@Nullable Object> row) {
         return new ArrayList<@Nullable Object>((List<?>) Objects.requireNonNull(row.getFirst()));
     }
 
@@ -122,10 +127,8 @@ final class StageRun {
         try {
             outcome = retried(clock.deadline(retries));
         } catch (HedgerowException e) {
-            // a deadline, a lost right or an unknown outcome is not the fault of these rows
-            boolean isOfBatch =
-                    e.failure().kind() == Failure.Kind.REFUSED || TRANSIENT.contains(e.failure());
-            if (stage.clause().onError() == OnError.FAIL || !isOfBatch) {
+
+            if (stage.clause().onError() == OnError.FAIL || !isOfBatch(e)) {
                 throw HedgerowException.refused(
                         e.failure(),
                         "%s (Transactions committed: %d)".formatted(e.getMessage(), committed),

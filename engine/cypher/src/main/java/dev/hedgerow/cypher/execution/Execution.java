@@ -8,7 +8,6 @@ import dev.hedgerow.cypher.GraphData.PropertyReader;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.cypher.Writes;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.RegularExpressions;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
@@ -60,16 +59,16 @@ public final class Execution {
 
     /** An execution of the same query for another thread, which must not be a write. */
     public Execution forHelper(ResourceAccount account, Cancellation stop) {
-        Budget own = budget().forHelper(account, stop);
-        var call =
-                new CallContext(
-                        graph,
-                        own,
-                        context.clock(),
-                        context.now(),
-                        context.random(),
-                        new RegularExpressions(own));
-        return new Execution(graph, parameters, call, layout);
+        return new Execution(
+                graph,
+                parameters,
+                context.with(budget().forHelper(account, stop), context.statement()),
+                layout);
+    }
+
+    /** Counts the changes of this execution, which is a nested query, as those of another. */
+    public void writeFor(Execution outer) {
+        writer = outer.writer();
     }
 
     /** Registers what stops the helpers of an operator when the query ends, however it ends. */
@@ -89,6 +88,7 @@ public final class Execution {
 
     public void end() {
         stops.forEach(Runnable::run);
+        stops.clear();
     }
 
     /** Records that a scan could not use the index whose order a later sort expects. */

@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.function;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.apoc.ApocAggregates;
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.temporal.Durations;
 import dev.hedgerow.cypher.value.Comparisons;
@@ -61,7 +62,7 @@ public final class Accumulators {
             case "stdevp" -> new Deviation(0);
             case "percentilecont" -> new Percentile(true, fraction(parameter), memory);
             case "percentiledisc" -> new Percentile(false, fraction(parameter), memory);
-            default -> throw new IllegalArgumentException(name);
+            default -> ApocAggregates.create(name, parameter, memory);
         };
     }
 

@@ -11,19 +11,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Arguments with the type that a function needs. */
-final class Arguments {
+public final class Arguments {
     private Arguments() {}
 
-    static String text(String function, @Nullable Object value) {
+    public static String text(String function, @Nullable Object value) {
         return require(String.class, function, value);
     }
 
-    static List<?> list(String function, @Nullable Object value) {
+    public static List<?> list(String function, @Nullable Object value) {
         return require(List.class, function, value);
     }
 
     /** A map, or the properties of an entity. */
-    static Map<String, @Nullable Object> map(String function, @Nullable Object value) {
+    public static Map<String, @Nullable Object> map(String function, @Nullable Object value) {
         if (value instanceof Map
                 || value instanceof NodeValue
                 || value instanceof RelationshipValue) {
@@ -33,23 +33,23 @@ final class Arguments {
     }
 
     /** An argument that can be left out or be null. */
-    static <T> T optional(
+    public static <T> T optional(
             Class<T> type, String function, @Nullable Object[] arguments, int index, T otherwise) {
         return index >= arguments.length || arguments[index] == null
                 ? otherwise
                 : require(type, function, arguments[index]);
     }
 
-    static Number number(String function, @Nullable Object value) {
+    public static Number number(String function, @Nullable Object value) {
         return require(Number.class, function, value);
     }
 
-    static double real(String function, @Nullable Object value) {
+    public static double real(String function, @Nullable Object value) {
         return number(function, value).doubleValue();
     }
 
     /** An integer that fits into an index; larger ones become the largest index. */
-    static int index(String function, @Nullable Object value) {
+    public static int index(String function, @Nullable Object value) {
         long index = integer(function, value);
         if (index < 0) {
             throw CypherError.NUMBER_OUT_OF_RANGE.of(
@@ -58,12 +58,13 @@ final class Arguments {
         return (int) Math.min(index, Integer.MAX_VALUE);
     }
 
-    static long integer(String function, @Nullable Object value) {
+    public static long integer(String function, @Nullable Object value) {
         return require(Long.class, function, value);
     }
 
     /** The constant that a string names. */
-    static <T extends Enum<T>> T keyword(Class<T> type, String function, @Nullable Object value) {
+    public static <T extends Enum<T>> T keyword(
+            Class<T> type, String function, @Nullable Object value) {
         try {
             return Enum.valueOf(type, text(function, value));
         } catch (IllegalArgumentException _) {
@@ -77,7 +78,7 @@ final class Arguments {
     }
 
     /** The argument, when it has the type. */
-    static <T> T require(Class<T> type, String function, @Nullable Object value) {
+    public static <T> T require(Class<T> type, String function, @Nullable Object value) {
         if (!type.isInstance(value)) {
             throw refusal(function, value);
         }
@@ -85,13 +86,13 @@ final class Arguments {
     }
 
     /** The error for an argument of a type that the function does not accept. */
-    static RuntimeException refusal(String function, @Nullable Object value) {
+    public static RuntimeException refusal(String function, @Nullable Object value) {
         return CypherError.INVALID_ARGUMENT_TYPE.of(
                 "%s does not accept %s.".formatted(function, ValueFormat.described(value)));
     }
 
     /** The same for functions whose errors are type errors in openCypher. */
-    static RuntimeException refusalValue(String function, @Nullable Object value) {
+    public static RuntimeException refusalValue(String function, @Nullable Object value) {
         return CypherError.INVALID_ARGUMENT_VALUE.of(
                 CypherError.Type.TYPE,
                 "%s does not accept %s.".formatted(function, ValueFormat.described(value)));

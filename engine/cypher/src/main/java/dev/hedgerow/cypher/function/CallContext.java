@@ -18,10 +18,21 @@ public record CallContext(
         Clock clock,
         Instant now,
         RandomGenerator random,
-        RegularExpressions patterns) {
+        RegularExpressions patterns,
+        StatementContext statement) {
     /** The context of a statement that begins now. */
-    public CallContext(GraphData graph, Budget budget, Clock clock, RandomGenerator random) {
-        this(graph, budget, clock, read(clock), random, new RegularExpressions(budget));
+    public CallContext(
+            GraphData graph,
+            Budget budget,
+            Clock clock,
+            RandomGenerator random,
+            StatementContext statement) {
+        this(graph, budget, clock, read(clock), random, new RegularExpressions(budget), statement);
+    }
+
+    /** The same for another thread or a nested query, with its budget. */
+    public CallContext with(Budget own, StatementContext nested) {
+        return new CallContext(graph, own, clock, now, random, new RegularExpressions(own), nested);
     }
 
     /** The time in microseconds, which is the precision of stored values. */

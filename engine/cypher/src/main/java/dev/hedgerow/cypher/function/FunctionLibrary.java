@@ -1,5 +1,7 @@
 package dev.hedgerow.cypher.function;
 
+import dev.hedgerow.cypher.apoc.Apoc;
+import dev.hedgerow.cypher.apoc.ApocAggregates;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
 import java.text.Normalizer;
@@ -76,11 +78,8 @@ public final class FunctionLibrary {
                 "Null if both are equal, otherwise the first.",
                 (_, a) -> Objects.equals(Comparisons.equal(a[0], a[1]), true) ? null : a[0]);
         ListFunctions.registerLenient(lenient);
-        ApocListFunctions.register(registry("APOC: lists", false));
-        ApocMapFunctions.register(registry("APOC: maps", false));
-        ApocDateFunctions.register(strict("APOC: dates"));
-        ApocTextFunctions.register(strict("APOC: strings"));
-        ApocTypes.register(registry("APOC: types and nodes", false));
+        Apoc.registerFunctions(FunctionLibrary::registry);
+        ApocAggregates.SIGNATURES.forEach(signature -> declare("APOC: aggregates", signature));
         Registry operators =
                 (text, description, body) -> {
                     var signature = new Signature(text, description);
@@ -120,7 +119,7 @@ public final class FunctionLibrary {
     private FunctionLibrary() {}
 
     /** Adds functions of one category. */
-    interface Registry {
+    public interface Registry {
         /**
          * @param signature in the notation of {@link Signature}
          */

@@ -22,7 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of lists, some of which accept texts and maps too. */
-final class ListFunctions {
+public final class ListFunctions {
     private ListFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
@@ -125,7 +125,7 @@ final class ListFunctions {
         };
     }
 
-    static Comparator<@Nullable Object> order(Budget budget) {
+    public static Comparator<@Nullable Object> order(Budget budget) {
         return (left, right) -> {
             budget.step();
             budget.visit(left);
@@ -141,7 +141,7 @@ final class ListFunctions {
         return least;
     }
 
-    static Object distinct(List<?> list, Budget budget) {
+    public static Object distinct(List<?> list, Budget budget) {
         budget.admit(48L * list.size());
         var seen = new HashSet<Object>();
         var distinct = new ListValue();
@@ -154,7 +154,7 @@ final class ListFunctions {
         return distinct;
     }
 
-    static ListValue flatten(List<?> list, int depth, ListValue flat, Budget budget) {
+    public static ListValue flatten(List<?> list, int depth, ListValue flat, Budget budget) {
         for (Object each : list) {
             budget.step();
             if (depth > 0 && each instanceof List<?> inner) {
@@ -166,7 +166,7 @@ final class ListFunctions {
         return flat;
     }
 
-    static long indexOf(List<?> list, @Nullable Object value, Budget budget) {
+    public static long indexOf(List<?> list, @Nullable Object value, Budget budget) {
         for (int i = 0; i < list.size(); i++) {
             budget.step();
             budget.visit(value);

@@ -5,6 +5,7 @@ import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ValueFormat;
 import dev.hedgerow.kernel.RegularExpression;
 import java.util.LinkedHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,12 @@ public final class RegularExpressions {
                 : null;
     }
 
-    String replace(String text, String pattern, String replacement) {
+    /** The groups of each match, the whole match first; see {@link RegularExpression#find}. */
+    public void find(String text, String pattern, Consumer<int[]> matches) {
+        var _ = use(pattern, each -> each.find(text, budget::step, matches));
+    }
+
+    public String replace(String text, String pattern, String replacement) {
         return use(pattern, each -> each.replace(text, replacement, budget::step, budget::admit));
     }
 

@@ -17,7 +17,7 @@ import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Functions of texts. */
-final class TextFunctions {
+public final class TextFunctions {
     private TextFunctions() {}
 
     static void register(FunctionLibrary.Registry registry) {
@@ -80,7 +80,7 @@ final class TextFunctions {
                 : new TextSearch(search, context.budget())::find;
     }
 
-    static Object join(CallContext context, @Nullable Object[] arguments) {
+    public static Object join(CallContext context, @Nullable Object[] arguments) {
         var joined = new StringJoiner(text("string.join", arguments[1]));
         for (Object part : Arguments.list("string.join", arguments[0])) {
             context.budget().step();
@@ -156,7 +156,7 @@ final class TextFunctions {
         return (long) text.codePointCount(0, text.length());
     }
 
-    static String uuid(long high, long low) {
+    public static String uuid(long high, long low) {
         return new UUID((high & ~0xF000L) | 0x4000L, (low & (-1L >>> 2)) | (1L << 63)).toString();
     }
 

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * Case mapping and normalization in linear time. The JDK needs quadratic time for characters that
  * expand (ß), for sigmas in a long word and for runs of combining marks, so it gets short pieces.
  */
-final class UnicodeConversions {
+public final class UnicodeConversions {
     private static final int PIECE = 256;
 
     /** Characters on each side of a piece that decide whether a sigma ends its word. */
@@ -64,7 +64,7 @@ final class UnicodeConversions {
      *
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID for a very long run of marks
      */
-    static String normalized(String text, Normalizer.Form form, Budget budget) {
+    public static String normalized(String text, Normalizer.Form form, Budget budget) {
         var result = new StringBuilder();
         for (int from = 0, to; from < text.length(); from = to) {
             to = boundary(text, from + PIECE);

@@ -12,7 +12,6 @@ import dev.hedgerow.cypher.execution.SlotBits;
 import dev.hedgerow.cypher.execution.SlotSet;
 import dev.hedgerow.cypher.execution.Step;
 import dev.hedgerow.cypher.procedure.Call;
-import dev.hedgerow.cypher.procedure.CsvProcedure;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.SearchProcedures;
 import dev.hedgerow.cypher.value.Reservation;
@@ -71,12 +70,20 @@ public record CallProcedure(
             private Iterator<List<@Nullable Object>> rows =
                     List.<List<@Nullable Object>>of().iterator();
 
+            {
+                execution.onEnd(this::close);
+            }
+
+            private void close() {
+                if (rows instanceof Call.Cursor cursor) {
+                    cursor.close();
+                }
+            }
+
             @Override
             public void open() {
                 super.open();
-                if (rows instanceof CsvProcedure unfinished) {
-                    unfinished.close();
-                }
+                close();
                 rows = List.<List<@Nullable Object>>of().iterator();
             }
 
@@ -84,7 +91,7 @@ public record CallProcedure(
             public @Nullable Batch next() {
                 // the consumer is done with the last batch, and a result that goes on is still in
                 // memory
-                if (!rows.hasNext() || rows instanceof CsvProcedure) {
+                if (!rows.hasNext() || rows instanceof Call.Cursor) {
                     memory.clear();
                 }
                 int size = 0;
@@ -114,6 +121,7 @@ public record CallProcedure(
                 for (CompiledExpression argument : arguments) {
                     values.add(argument.evaluator().value(execution, in, row));
                 }
+                close();
                 rows = call(values, execution, memory);
                 return true;
             }

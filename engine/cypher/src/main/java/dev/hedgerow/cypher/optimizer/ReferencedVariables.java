@@ -63,7 +63,8 @@ public final class ReferencedVariables {
     public static boolean isRandom(FunctionCall call) {
         return call.name().equals("rand")
                 || call.name().equals("randomuuid")
-                || call.name().equals("apoc.create.uuid")
+                || call.name().startsWith("apoc.create.")
+                || call.name().startsWith("apoc.cypher.")
                 || call.name().endsWith(".realtime");
     }
 

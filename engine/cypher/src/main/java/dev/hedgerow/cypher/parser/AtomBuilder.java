@@ -215,8 +215,10 @@ final class AtomBuilder {
             return ExpressionBuilder.negated(
                     true, ExpressionBuilder.negated(true, pattern, position), position);
         }
+        String canonical = FunctionLibrary.canonical(Keywords.lower(name));
+        // the error about an unknown function quotes it as it is written
         return new FunctionCall(
-                FunctionLibrary.canonical(Keywords.lower(name)),
+                FunctionLibrary.signature(canonical).isPresent() ? canonical : name,
                 context.DISTINCT() != null,
                 arguments,
                 position);

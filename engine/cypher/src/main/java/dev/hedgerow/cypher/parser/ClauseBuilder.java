@@ -34,6 +34,7 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnItemContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SkipContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SubqueryClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.UnwindClauseContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.UseClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WhereClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WithClauseContext;
 
@@ -47,6 +48,7 @@ final class ClauseBuilder {
     private final ExpressionBuilder expressions;
     private final UpdateBuilder updates;
     private final CallBuilder calls;
+    private final List<String> databases = new ArrayList<>();
     private int clauses;
     private @Nullable Position firstHint;
 
@@ -73,11 +75,30 @@ final class ClauseBuilder {
         return queries.query(context);
     }
 
+    /** Records a {@code USE}. Its caller routes the statement, so the tree has no clause for it. */
+    void use(@Nullable UseClauseContext context) {
+        if (context == null) {
+            return;
+        }
+        count(context);
+        if (context.graphReference().symbolicAliasName() == null) {
+            throw SourcePositions.unsupported(context, "Write the name of the database.");
+        }
+        databases.add(DefinitionBuilder.name(context.graphReference().symbolicAliasName()));
+    }
+
+    List<String> databases() {
+        return List.copyOf(databases);
+    }
+
     CallBuilder calls() {
         return calls;
     }
 
-    List<Clause> clauses(List<ClauseContext> contexts) {
+    List<Clause> clauses(List<ClauseContext> written) {
+        boolean uses = written.size() > 1 && written.getFirst().useClause() != null;
+        use(uses ? written.getFirst().useClause() : null);
+        List<ClauseContext> contexts = written.subList(uses ? 1 : 0, written.size());
         var all = new ArrayList<Clause>();
         for (int i = 0; i < contexts.size(); i++) {
             ClauseContext each = contexts.get(i);

@@ -36,17 +36,24 @@ public final class CypherParser {
     private CypherParser() {}
 
     /**
+     * @param databases the names after {@code USE}
+     */
+    public record Parsed(Statement statement, List<String> databases) {}
+
+    /**
      * Reads one statement.
      *
      * @throws dev.hedgerow.kernel.HedgerowException CYPHER_INVALID with the place of the error;
      *     DEADLINE_EXCEEDED
      */
-    public static Statement parse(String text, Budget budget) {
+    public static Parsed parse(String text, Budget budget) {
         StatementContext statement = statement(text, budget);
         var clauses = new ClauseBuilder(budget);
-        return statement.command() == null
-                ? clauses.statement(statement.queryWithLocalDefinitions())
-                : new DefinitionBuilder(clauses.expressions()).definition(statement.command());
+        Statement parsed =
+                statement.command() == null
+                        ? clauses.statement(statement.queryWithLocalDefinitions())
+                        : new DefinitionBuilder(clauses).definition(statement.command());
+        return new Parsed(parsed, clauses.databases());
     }
 
     /** The names of the parameters in a text, in their order. The text can have errors. */

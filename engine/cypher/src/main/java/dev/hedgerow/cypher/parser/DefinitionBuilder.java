@@ -4,17 +4,22 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.cypher.SchemaRule.Kind;
+import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Definition;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Literal;
 import dev.hedgerow.cypher.ast.Expression.MapLiteral;
 import dev.hedgerow.cypher.ast.Expression.Parameter;
 import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.ast.Position;
+import dev.hedgerow.cypher.ast.Query;
+import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.value.CypherType;
 import dev.hedgerow.search.IndexOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +38,16 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateConstraintConte
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateDatabaseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndexContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndex_Context;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateLookupIndexContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropConstraintContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropDatabaseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropIndexContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MapContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MultiLabelNodePatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MultiRelTypeRelPatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyListContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameOrParameterContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TypeContext;
@@ -51,23 +59,30 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WithPropertiesContext
 final class DefinitionBuilder {
     private final ExpressionBuilder expressions;
 
-    DefinitionBuilder(ExpressionBuilder expressions) {
-        this.expressions = expressions;
+    private final ClauseBuilder clauses;
+
+    DefinitionBuilder(ClauseBuilder clauses) {
+        this.clauses = clauses;
+        this.expressions = clauses.expressions();
     }
 
-    Definition definition(CommandContext context) {
-        if (context.useClause() != null) {
-            throw SourcePositions.unsupported(context.useClause(), "The request names the graph.");
-        }
+    Statement definition(CommandContext context) {
+        clauses.use(context.useClause());
         CreateCommandContext create = context.createCommand();
-        if (create != null && create.REPLACE() != null) {
+        if (create != null
+                && create.REPLACE() != null
+                && (create.createIndex() != null
+                        || create.createConstraint() != null
+                        || create.createDatabase() != null)) {
             throw SourcePositions.unsupported(create, "Write IF NOT EXISTS instead of OR REPLACE.");
         }
-        ParserRuleContext verb = context.getRuleContext(ParserRuleContext.class, 0);
+        ParserRuleContext verb = context.getRuleContexts(ParserRuleContext.class).getLast();
         return switch (verb.getRuleContext(ParserRuleContext.class, 0)) {
-            case CreateIndexContext index -> index(index);
+            case CreateIndexContext index ->
+                    index.LOOKUP() != null ? lookup(index.createLookupIndex()) : index(index);
             case CreateConstraintContext constraint -> constraint(constraint);
             case CreateDatabaseContext database -> database(database);
+            case DropDatabaseContext database -> database(database);
             case DropIndexContext drop ->
                     drop(drop.commandNameExpression(), true, drop.IF() != null);
             case DropConstraintContext drop ->
@@ -87,11 +102,7 @@ final class DefinitionBuilder {
 
     private Definition index(CreateIndexContext context) {
         CreateIndex_Context index = context.createIndex_();
-        if (context.LOOKUP() != null) {
-            throw CypherError.UNSUPPORTED.at(
-                    SourcePositions.of(context),
-                    "Lookup indexes are not supported. Labels and relationship types are always indexed.");
-        }
+
         if (context.createFulltextIndex() != null) {
             return search(
                     context.createFulltextIndex(),
@@ -113,6 +124,27 @@ final class DefinitionBuilder {
         return new Definition(
                 new Command.Create(rule, index.IF() != null),
                 parameter(index.commandNameExpression()));
+    }
+
+    /** Labels and relationship types are always indexed. */
+    private static Query lookup(CreateLookupIndexContext context) {
+        Position at = SourcePositions.of(context);
+        if (context.commandOptions() != null) {
+            throw SourcePositions.unsupported(
+                    context.commandOptions(), "Such indexes have no options. Remove them.");
+        }
+        if (context.IF() == null) {
+            throw CypherError.EQUIVALENT_SCHEMA_RULE_ALREADY_EXISTS.at(
+                    at,
+                    "An equivalent index already exists: labels and relationship types are always indexed. Add IF NOT EXISTS.");
+        }
+        return new Query(
+                List.of(
+                        new Query.Part(
+                                List.of(
+                                        new Clause.Return(
+                                                QueryBuilder.projection(false, List.of(), at))))),
+                false);
     }
 
     private Definition search(ParserRuleContext context, Kind kind, ParserRuleContext list) {
@@ -292,18 +324,35 @@ final class DefinitionBuilder {
                         "CREATE DATABASE supports only a name, IF NOT EXISTS and WAIT.");
             }
         }
-        SymbolicAliasNameOrParameterContext name = context.symbolicAliasNameOrParameter();
-        boolean ifNotExists = context.IF() != null;
-        if (name.parameter() != null) {
-            return new Definition(
-                    new Command.CreateDatabase("", ifNotExists),
-                    ExpressionBuilder.parameter(name.parameter()));
+        return named(
+                context.symbolicAliasNameOrParameter(),
+                name -> new Command.CreateDatabase(name, context.IF() != null));
+    }
+
+    private static Definition database(DropDatabaseContext context) {
+        if (context.COMPOSITE() != null
+                || context.aliasAction() != null
+                || context.DUMP() != null) {
+            throw CypherError.UNSUPPORTED_COMMAND.at(
+                    SourcePositions.of(context),
+                    "DROP DATABASE supports only a name, IF EXISTS, DESTROY DATA and WAIT.");
         }
-        String text =
-                name.symbolicAliasName().symbolicNameString().stream()
-                        .map(ExpressionBuilder::name)
-                        .collect(Collectors.joining("."));
-        return new Definition(new Command.CreateDatabase(text, ifNotExists), null);
+        return named(
+                context.symbolicAliasNameOrParameter(),
+                name -> new Command.DropDatabase(name, context.IF() != null));
+    }
+
+    private static Definition named(
+            SymbolicAliasNameOrParameterContext name, Function<String, Command> command) {
+        return name.parameter() != null
+                ? new Definition(command.apply(""), ExpressionBuilder.parameter(name.parameter()))
+                : new Definition(command.apply(name(name.symbolicAliasName())), null);
+    }
+
+    static String name(SymbolicAliasNameContext name) {
+        return name.symbolicNameString().stream()
+                .map(ExpressionBuilder::name)
+                .collect(Collectors.joining("."));
     }
 
     private static String written(@Nullable CommandNameExpressionContext name) {

@@ -91,9 +91,7 @@ final class QueryBuilder {
     }
 
     private Query.Part part(SingleQueryContext context) {
-        if (context.useClause() != null) {
-            throw SourcePositions.unsupported(context.useClause(), "The request names the graph.");
-        }
+        clauses.use(context.useClause());
         return context.queryWithLocalDefinitions() != null
                 ? part(query(context.queryWithLocalDefinitions()), context)
                 : new Query.Part(clauses.clauses(context.clause()));

@@ -4,6 +4,8 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Position;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +31,11 @@ public enum QueryMode {
             Pattern.compile(
                     GAP
                             + "(?<all>(?<mode>explain|profile)\\b|(?<cypher>cypher)\\b(?:\\s++(?<version>[0-9][\\w.]*+))?|(?<option>\\w{1,32}+)\\s*+=\\s*+(?<value>\\w++))",
+                    Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern USE =
+            Pattern.compile(
+                    GAP + "use\\b" + GAP + "(?:graph\\s++(?=`))?(?:`([^`]++)`|([\\w.]++))",
                     Pattern.CASE_INSENSITIVE);
 
     /** Options that choose among Neo4j's planners and runtimes. None of them changes a result. */
@@ -72,6 +79,18 @@ public enum QueryMode {
             word.region(word.end(), text.length());
         }
         return new Text(mode, query.toString());
+    }
+
+    /** The name after a {@code USE} that follows the prefixes. */
+    public static Optional<String> database(String text) {
+        Matcher word = WORD.matcher(text);
+        while (word.lookingAt()) {
+            word.region(word.end(), text.length());
+        }
+        Matcher use = USE.matcher(text).region(word.regionStart(), text.length());
+        return use.lookingAt()
+                ? Optional.of(Objects.requireNonNullElse(use.group(1), use.group(2)))
+                : Optional.empty();
     }
 
     private static void checkVersion(@Nullable String version) {

@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
+import dev.hedgerow.cypher.procedure.DbmsProcedures;
 import dev.hedgerow.cypher.procedure.ShowProcedures;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +27,15 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowConstraintKeyCont
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowConstraintPropTypeContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowConstraintUniqueContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowConstraintsEndContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowCurrentUserContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowDatabaseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowFunctionsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowIndexCommandContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowProceduresContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowTransactionsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StringsOrExpressionContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameOrParameterContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TerminateTransactionsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.YieldClauseContext;
 
 /** Rewrites {@code SHOW} to the call of a hidden procedure, a {@code WITH} and a {@code RETURN}. */
@@ -41,7 +48,23 @@ final class ShowBuilder {
 
     List<Clause> show(ComposableCommandClausesContext context, boolean isLast) {
         ComposableShowCommandClausesContext show = context.composableShowCommandClauses();
-        return switch (show == null ? null : show.getRuleContext(ParserRuleContext.class, 0)) {
+        return switch ((show == null ? context.terminateCommand() : show)
+                .getRuleContext(ParserRuleContext.class, 0)) {
+            case ShowDatabaseContext databases -> databases(databases, isLast);
+            case ShowCurrentUserContext user ->
+                    listing(DbmsProcedures.CURRENT_USER, "ALL", user, isLast);
+            case ShowTransactionsContext all ->
+                    listing(
+                            DbmsProcedures.TRANSACTIONS,
+                            ids(all.namesAndClauses().stringsOrExpression()),
+                            all.namesAndClauses(),
+                            isLast);
+            case TerminateTransactionsContext some ->
+                    listing(
+                            DbmsProcedures.TERMINATE,
+                            ids(some.stringsOrExpression()),
+                            some,
+                            isLast);
             case ShowIndexCommandContext indexes ->
                     listing(
                             ShowProcedures.INDEXES,
@@ -65,8 +88,43 @@ final class ShowBuilder {
             case null, default ->
                     throw CypherError.UNSUPPORTED_COMMAND.at(
                             SourcePositions.of(context),
-                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES and FUNCTIONS.");
+                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES, FUNCTIONS, DATABASES, TRANSACTIONS and the CURRENT USER.");
         };
+    }
+
+    private List<Clause> databases(ShowDatabaseContext context, boolean isLast) {
+        if (context.HOME() != null || context.DEFAULT() != null) {
+            return listing(DbmsProcedures.HOME_DATABASE, "ALL", context, isLast);
+        }
+        SymbolicAliasNameOrParameterContext name = context.symbolicAliasNameOrParameter();
+        Expression filter =
+                name == null
+                        ? new Literal(true)
+                        : name.parameter() != null
+                                ? ExpressionBuilder.parameter(name.parameter())
+                                : new Literal(DefinitionBuilder.name(name.symbolicAliasName()));
+        return listing(DbmsProcedures.DATABASES, filter, context, isLast);
+    }
+
+    /** A string or a list of them, or true for all. */
+    private Expression ids(@Nullable StringsOrExpressionContext context) {
+        if (context == null) {
+            return new Literal(true);
+        }
+        return context.expression() != null
+                ? clauses.expressions().expression(context.expression())
+                : new Expression.ListLiteral(
+                        context.stringList().stringLiteral().stream()
+                                .<Expression>map(each ->
+                                        new Literal(
+                                                Literals.text(
+                                                        each.getText(), SourcePositions.of(each))))
+                                .toList());
+    }
+
+    private List<Clause> listing(
+            ShowProcedures.Table table, String filter, ParserRuleContext context, boolean isLast) {
+        return listing(table, new Literal(filter), context, isLast);
     }
 
     private static String word(@Nullable ParserRuleContext filter) {
@@ -93,7 +151,10 @@ final class ShowBuilder {
      * @param context has the {@code YIELD} or {@code WHERE}
      */
     private List<Clause> listing(
-            ShowProcedures.Table table, String filter, ParserRuleContext context, boolean isLast) {
+            ShowProcedures.Table table,
+            Expression filter,
+            ParserRuleContext context,
+            boolean isLast) {
         Position at = SourcePositions.of(context);
         ExecutableByContext user = context.getRuleContext(ExecutableByContext.class, 0);
         if (user != null && user.symbolicNameString() != null) {
@@ -132,12 +193,7 @@ final class ShowBuilder {
         var all = new ArrayList<Clause>();
         all.add(
                 new Clause.CallProcedure(
-                        table.procedure().name(),
-                        List.of(new Literal(filter)),
-                        yields,
-                        false,
-                        null,
-                        at));
+                        table.procedure().name(), List.of(filter), yields, false, null, at));
         all.add(
                 new Clause.With(
                         order,

@@ -74,6 +74,14 @@ public final class QueryPlanner {
         return new Planned(plan, planner.context.layout());
     }
 
+    /** Plans a query that runs inside of another, on its thread alone. */
+    public static Planned nested(
+            Query query, Statistics statistics, Procedures procedures, Budget budget) {
+        var planner = new QueryPlanner(statistics, procedures, budget);
+        return new Planned(
+                planner.plan(query, _ -> Scope.EMPTY, false, false), planner.context.layout());
+    }
+
     /** Plans a query, or a subquery that imports some variables. */
     QueryPlan plan(Query query, Scope outer) {
         return plan(query, _ -> outer.imported(), false, false);

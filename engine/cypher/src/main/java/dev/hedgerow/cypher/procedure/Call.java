@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.NodeValue;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -75,6 +77,21 @@ public final class Call {
         return call.stream != null ? call.stream : call.rows.iterator();
     }
 
+    /** Rows that are computed on demand, and hold a file or memory until they are closed. */
+    public interface Cursor extends Iterator<List<@Nullable Object>> {
+        void close();
+    }
+
+    /** What is around the graph. */
+    public Dbms dbms() {
+        return execution.context().statement().dbms();
+    }
+
+    /** Runs work that waits for something else than the CPU. */
+    public <T> T offCpu(Supplier<T> work) {
+        return budget().account().offCpu(work);
+    }
+
     /** Adds a row to the result. */
     public void emit(@Nullable Object... values) {
         List<@Nullable Object> row = Arrays.asList(values);
@@ -83,33 +100,33 @@ public final class Call {
     }
 
     /** Makes the result rows that are computed when they are needed. */
-    void stream(Iterator<List<@Nullable Object>> lazy) {
+    public void stream(Iterator<List<@Nullable Object>> lazy) {
         stream = lazy;
     }
 
     /** Counts memory that the procedure keeps, and the work to fill it. */
-    void reserve(long bytes) {
+    public void reserve(long bytes) {
         budget().step(1 + (bytes >>> 6));
         memory.reserve(bytes);
     }
 
-    Reservation memory() {
+    public Reservation memory() {
         return memory;
     }
 
-    void remark(String text) {
+    public void remark(String text) {
         remarks.accept(text);
     }
 
-    Execution execution() {
+    public Execution execution() {
         return execution;
     }
 
-    GraphData graph() {
+    public GraphData graph() {
         return execution.graph();
     }
 
-    Budget budget() {
+    public Budget budget() {
         return execution.budget();
     }
 
@@ -119,14 +136,14 @@ public final class Call {
     }
 
     /** An argument that is not null. */
-    <T> T get(Class<T> type, int index) {
+    public <T> T get(Class<T> type, int index) {
         return typed(type, procedure.inputs().get(index).name(), value(index));
     }
 
     /**
      * @param name of the argument or option, for the error
      */
-    <T> T typed(Class<T> type, String name, @Nullable Object value) {
+    public <T> T typed(Class<T> type, String name, @Nullable Object value) {
         if (!type.isInstance(value)) {
             throw failure("'%s' cannot be %s.".formatted(name, ValueFormat.described(value)));
         }
@@ -134,18 +151,18 @@ public final class Call {
     }
 
     /** The elements of an argument; null has none. */
-    List<?> list(int index) {
+    public List<?> list(int index) {
         return value(index) == null ? List.of() : get(List.class, index);
     }
 
     /** The entries of an argument; null has none. */
-    Map<String, @Nullable Object> map(int index) {
+    public Map<String, @Nullable Object> map(int index) {
         Object value = value(index);
         return value == null ? Map.of() : Properties.all(value);
     }
 
     /** A map of options, of which none may be unknown. */
-    Options options(int index, String... known) {
+    public Options options(int index, String... known) {
         Map<String, @Nullable Object> values = map(index);
         for (String name : values.keySet()) {
             if (!List.of(known).contains(name)) {
@@ -158,25 +175,25 @@ public final class Call {
     }
 
     /** The {@code config} argument of a call. */
-    record Options(Call call, Map<String, @Nullable Object> values) {
-        <T> T get(Class<T> type, String name, T otherwise) {
+    public record Options(Call call, Map<String, @Nullable Object> values) {
+        public <T> T get(Class<T> type, String name, T otherwise) {
             return values.get(name) == null ? otherwise : call.typed(type, name, values.get(name));
         }
 
         /** A limit; without one, or for a negative one, the largest. */
-        long limit(String name, long otherwise) {
+        public long limit(String name, long otherwise) {
             long limit = get(Number.class, name, otherwise).longValue();
             return limit < 0 ? Long.MAX_VALUE : limit;
         }
     }
 
     /** An argument that is a node of the graph. */
-    NodeValue node(int index) {
+    public NodeValue node(int index) {
         return nodes(get(NodeValue.class, index)).getFirst();
     }
 
     /** The nodes that a node, an id, an element id or a list of these stands for. */
-    List<NodeValue> nodes(@Nullable Object value) {
+    public List<NodeValue> nodes(@Nullable Object value) {
         return each(value)
                 .map(each ->
                         each instanceof NodeValue node && !node.isVirtual()
@@ -186,7 +203,7 @@ public final class Call {
     }
 
     /** The same for relationships. */
-    List<RelationshipValue> relationships(@Nullable Object value) {
+    public List<RelationshipValue> relationships(@Nullable Object value) {
         return each(value)
                 .map(each ->
                         each instanceof RelationshipValue relationship && !relationship.isVirtual()
@@ -209,12 +226,12 @@ public final class Call {
     }
 
     /** The node with an id or element id, or null. */
-    @Nullable NodeValue findNode(@Nullable Object id) {
+    public @Nullable NodeValue findNode(@Nullable Object id) {
         long found = find(graph().nodes(_ -> true), id, graph()::nodeId, graph()::numericNodeId);
         return found == GraphData.NONE ? null : new NodeValue(graph(), found);
     }
 
-    @Nullable RelationshipValue findRelationship(@Nullable Object id) {
+    public @Nullable RelationshipValue findRelationship(@Nullable Object id) {
         long found =
                 find(
                         graph().relationships(_ -> true),
@@ -243,7 +260,7 @@ public final class Call {
     }
 
     /** The entities of a cursor, within the deadline. */
-    LongStream read(EntitySet.Cursor cursor) {
+    public LongStream read(EntitySet.Cursor cursor) {
         var page = new long[64];
         budget().batch(page.length);
         return IntStream.generate(() -> cursor.next(page))
@@ -255,7 +272,7 @@ public final class Call {
                 });
     }
 
-    RuntimeException failure(String sentence) {
+    public RuntimeException failure(String sentence) {
         return CypherError.PROCEDURE_CALL_FAILED.of(procedure.name() + ": " + sentence);
     }
 }

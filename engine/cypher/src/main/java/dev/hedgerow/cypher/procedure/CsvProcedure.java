@@ -5,13 +5,12 @@ import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code LOAD CSV}, which are read while the query needs them. */
-public final class CsvProcedure implements Iterator<List<@Nullable Object>> {
+public final class CsvProcedure implements Call.Cursor {
     public static final String NAME = "load csv";
 
     private final Call call;
@@ -44,6 +43,7 @@ public final class CsvProcedure implements Iterator<List<@Nullable Object>> {
     }
 
     /** Closes the file before its end. */
+    @Override
     public void close() {
         records.close();
     }

@@ -7,36 +7,27 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.value.CypherType;
 import dev.hedgerow.cypher.value.ValueFormat;
-import dev.hedgerow.kernel.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The procedures {@code db} and {@code dbms}, and APOC's utilities. */
-final class DatabaseProcedures {
+public final class DatabaseProcedures {
     /**
      * The release of Neo4j whose interface applications can expect. They choose their syntax by it.
      */
-    private static final String COMPATIBLE_VERSION = "5.26.0";
-
-    private static final Pattern PLACEHOLDER = Pattern.compile("%[sd]");
-    private static final long SLEEP_SLICE_MILLIS = 20;
+    public static final String COMPATIBLE_VERSION = "5.26.0";
 
     private DatabaseProcedures() {}
 
     static List<Procedure> all() {
-        return Stream.concat(status().stream(), schemaAndUtilities().stream()).toList();
+        return Stream.concat(status().stream(), schema().stream()).toList();
     }
 
     private static List<Procedure> status() {
@@ -70,7 +61,7 @@ final class DatabaseProcedures {
                 Procedure.reading(
                         "db.awaitIndexes(timeOutSeconds?: INTEGER)",
                         "Builds what the search indexes of this version lack, so that the next search need not. Other indexes need no time.",
-                        call -> SearchTarget.await(call, RuleProcedures.rules(call), 0)),
+                        call -> SearchTarget.await(call, Rules.of(call), 0)),
                 Procedure.reading(
                         "db.awaitIndex(indexName: STRING, timeOutSeconds?: INTEGER)",
                         "The same for one index. Fails if there is no such index.",
@@ -85,7 +76,7 @@ final class DatabaseProcedures {
                         _ -> {}));
     }
 
-    private static List<Procedure> schemaAndUtilities() {
+    private static List<Procedure> schema() {
         return List.of(
                 Procedure.reading(
                         "db.schema.nodeTypeProperties() YIELD nodeType: STRING, nodeLabels: LIST, propertyName: STRING, propertyTypes: LIST, mandatory: BOOLEAN",
@@ -115,15 +106,7 @@ final class DatabaseProcedures {
                 Procedure.reading(
                         "db.schema.visualization() YIELD nodes: LIST, relationships: LIST",
                         "A virtual node for each label, and a relationship from each source label of a type to each of its target labels.",
-                        DatabaseProcedures::visualization),
-                Procedure.reading(
-                        "apoc.util.sleep(duration: INTEGER)",
-                        "Waits for some milliseconds, within the query's deadline.",
-                        DatabaseProcedures::sleep),
-                Procedure.reading(
-                        "apoc.util.validate(predicate: BOOLEAN, message: STRING, params: LIST)",
-                        "Fails if the predicate is true. The parameters replace `%s` and `%d` in the message.",
-                        DatabaseProcedures::validate));
+                        DatabaseProcedures::visualization));
     }
 
     private static Procedure names(
@@ -138,9 +121,8 @@ final class DatabaseProcedures {
 
     private static SchemaRule index(Call call) {
         String name = call.get(String.class, 0);
-        return RuleProcedures.rules(call).stream()
-                .filter(each ->
-                        each.name().equals(name) && !RuleProcedures.indexType(each).isEmpty())
+        return Rules.of(call).stream()
+                .filter(each -> each.name().equals(name) && !Rules.indexType(each).isEmpty())
                 .findFirst()
                 .orElseThrow(() ->
                         CypherError.INDEX_NOT_FOUND.of(
@@ -172,8 +154,8 @@ final class DatabaseProcedures {
     private static void visualization(Call call) {
         var graph = new VirtualGraph();
         var nodes = new TreeMap<String, NodeValue>();
-        for (String label : MetaProcedures.labelCounts(call).keySet()) {
-            List<SchemaRule> rules = RuleProcedures.rules(call, true, label).toList();
+        for (String label : EndCensus.labelCounts(call).keySet()) {
+            List<SchemaRule> rules = Rules.of(call, true, label).toList();
             nodes.put(
                     label,
                     graph.node(
@@ -192,7 +174,7 @@ final class DatabaseProcedures {
                                             "constraints",
                                             rules.stream()
                                                     .filter(each -> !each.kind().isIndex())
-                                                    .map(ShowProcedures::statement)
+                                                    .map(Rules::statement)
                                                     .toList()))));
         }
         var relationships = new ArrayList<RelationshipValue>();
@@ -201,9 +183,8 @@ final class DatabaseProcedures {
                     for (String source : ends.sources().keySet()) {
                         for (String target : ends.targets().keySet()) {
                             relationships.add(
-                                    MetaProcedures.connect(
+                                    graph.connect(
                                             call,
-                                            graph,
                                             nodes,
                                             List.of(source, type, target),
                                             Map.of("name", type)));
@@ -211,34 +192,5 @@ final class DatabaseProcedures {
                     }
                 });
         call.emit(List.copyOf(nodes.values()), relationships);
-    }
-
-    private static void sleep(Call call) {
-        Clock clock = call.execution().context().clock();
-        for (long left = call.get(Long.class, 0); left > 0; left -= SLEEP_SLICE_MILLIS) {
-            Duration slice = Duration.ofMillis(Math.min(left, SLEEP_SLICE_MILLIS));
-            var _ =
-                    call.budget()
-                            .account()
-                            .offCpu(() -> {
-                                clock.sleep(slice);
-                                return true;
-                            });
-            call.budget().check();
-        }
-    }
-
-    private static void validate(Call call) {
-        if (Objects.equals(call.value(0), true)) {
-            Iterator<?> parameters = call.list(2).iterator();
-            throw call.failure(
-                    PLACEHOLDER
-                            .matcher(call.get(String.class, 1))
-                            .replaceAll(found ->
-                                    Matcher.quoteReplacement(
-                                            parameters.hasNext()
-                                                    ? String.valueOf(parameters.next())
-                                                    : found.group())));
-        }
     }
 }

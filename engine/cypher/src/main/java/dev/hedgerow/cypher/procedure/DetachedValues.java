@@ -1,11 +1,13 @@
 package dev.hedgerow.cypher.procedure;
 
+import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
+import dev.hedgerow.cypher.value.Properties;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,15 @@ public final class DetachedValues {
     public static final String DETACH = "detach row";
     public static final String ATTACH = "attach row";
 
+    /**
+     * Runs a text with detached parameters, which are the two elements of its argument. It yields
+     * detached maps.
+     */
+    public static final String READ = "read detached";
+
+    /** The same for a text that can write. */
+    public static final String WRITE = "write detached";
+
     private static final String NODE = "\0node";
     private static final String RELATIONSHIP = "\0relationship";
     private static final String PATH = "\0path";
@@ -38,11 +49,35 @@ public final class DetachedValues {
                 Procedure.reading(
                         ATTACH + "(row: LIST) YIELD row: LIST",
                         "",
-                        call -> call.emit(attached(call.value(0), call))));
+                        call -> call.emit(attached(call.value(0), call))),
+                Procedure.reading(
+                        READ + "(query: LIST) YIELD row: MAP", "", call -> run(call, false)),
+                Procedure.writing(
+                        WRITE + "(query: LIST) YIELD row: MAP", "", call -> run(call, true)));
     }
 
-    private static @Nullable Object detached(@Nullable Object value, Budget budget) {
+    private static void run(Call call, boolean mayWrite) {
+        Map<String, @Nullable Object> parameters =
+                Properties.all(
+                        call.typed(Map.class, "params", attached(call.list(0).getLast(), call)));
+        var query =
+                new NestedQuery.Text(
+                        call.typed(String.class, "query", call.list(0).getFirst()),
+                        parameters,
+                        false);
+        NestedQuery.emit(call, query, mayWrite, row -> detached(row, call.budget()));
+    }
+
+    public static @Nullable Object detached(@Nullable Object value, Budget budget) {
         return switch (value) {
+            // a virtual entity without any content stands for a deleted one
+            case NodeValue node
+                    when node.isVirtual()
+                            && !(node.labels().isEmpty() && node.properties().isEmpty()) ->
+                    throw virtual();
+            case RelationshipValue each
+                    when each.isVirtual() && !each.source().id().equals(each.id()) ->
+                    throw virtual();
             case NodeValue node -> Map.of(NODE, node.id());
             case RelationshipValue each -> Map.of(RELATIONSHIP, each.id(), "type", each.type());
             case PathValue path ->
@@ -52,7 +87,7 @@ public final class DetachedValues {
         };
     }
 
-    private static @Nullable Object attached(@Nullable Object value, Call call) {
+    public static @Nullable Object attached(@Nullable Object value, Call call) {
         if (value instanceof Map<?, ?> map) {
             if (map.get(NODE) instanceof String id) {
                 return Objects.requireNonNullElseGet(
@@ -70,6 +105,11 @@ public final class DetachedValues {
             }
         }
         return mapped(value, each -> attached(each, call), call.budget());
+    }
+
+    private static RuntimeException virtual() {
+        return CypherError.UNSUPPORTED.of(
+                "A virtual node or relationship cannot pass from one transaction to another. Pass its properties.");
     }
 
     private static RelationshipValue deleted(String id, String type) {

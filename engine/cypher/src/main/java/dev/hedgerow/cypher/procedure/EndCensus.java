@@ -1,17 +1,19 @@
 package dev.hedgerow.cypher.procedure;
 
+import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * How many relationships of one type begin and end at each label, and which labels they connect.
  */
-final class EndCensus {
+public final class EndCensus {
     private static final int ENTRY_BYTES = 128;
 
     private final Map<String, Long> sources = new TreeMap<>();
@@ -22,7 +24,7 @@ final class EndCensus {
     private EndCensus() {}
 
     /** A census for each of some types. It reads all of their relationships. */
-    static Map<String, EndCensus> of(Call call, Predicate<String> isChosen) {
+    public static Map<String, EndCensus> of(Call call, Predicate<String> isChosen) {
         GraphData graph = call.graph();
         var all = new TreeMap<String, EndCensus>();
         call.read(graph.relationships(types -> types.stream().anyMatch(isChosen)).scan())
@@ -49,20 +51,38 @@ final class EndCensus {
         }
     }
 
-    long count() {
+    public long count() {
         return count;
     }
 
-    Map<String, Long> sources() {
+    public Map<String, Long> sources() {
         return sources;
     }
 
-    Map<String, Long> targets() {
+    public Map<String, Long> targets() {
         return targets;
     }
 
     /** The labels of source and target that occur together. */
-    Set<List<String>> pairs() {
+    public Set<List<String>> pairs() {
         return pairs;
+    }
+
+    /** The nodes of each label that has some. */
+    public static Map<String, Long> labelCounts(Call call) {
+        return counts(call, call.graph().vocabulary().labels(), call.graph()::nodes);
+    }
+
+    public static Map<String, Long> counts(
+            Call call, Set<String> names, Function<Predicate<Set<String>>, EntitySet> entities) {
+        var counts = new TreeMap<String, Long>();
+        for (String name : names) {
+            long count = call.read(entities.apply(each -> each.contains(name)).scan()).count();
+            call.reserve(64);
+            if (count > 0) {
+                counts.put(name, count);
+            }
+        }
+        return counts;
     }
 }

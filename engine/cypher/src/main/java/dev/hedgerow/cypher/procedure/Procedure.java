@@ -4,21 +4,35 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A procedure: it gets one row of arguments and returns some rows.
- *
- * @param isUpdate whether it can change the graph
- */
+/** A procedure: it gets one row of arguments and returns some rows. */
 public record Procedure(
         String name,
         String description,
         List<Field> inputs,
         List<Field> outputs,
-        boolean isUpdate,
+        Mode mode,
         Body body) {
     public Procedure {
         inputs = List.copyOf(inputs);
         outputs = List.copyOf(outputs);
+    }
+
+    /** What a procedure can change. */
+    public enum Mode {
+        READ,
+        /** The graph, in the transaction of its query. */
+        WRITE,
+        /** Indexes and constraints. */
+        SCHEMA,
+        /**
+         * The graph, in transactions of its own; see {@link dev.hedgerow.cypher.batch.Batching}.
+         */
+        BATCHES
+    }
+
+    /** Whether it changes the version of the graph that its query reads. */
+    public boolean isUpdate() {
+        return mode == Mode.WRITE;
     }
 
     /**
@@ -43,15 +57,15 @@ public record Procedure(
     /**
      * @param signature in the notation of {@link #signature}
      */
-    static Procedure reading(String signature, String description, Body body) {
-        return of(signature, description, false, body);
+    public static Procedure reading(String signature, String description, Body body) {
+        return of(signature, description, Mode.READ, body);
     }
 
-    static Procedure writing(String signature, String description, Body body) {
-        return of(signature, description, true, body);
+    public static Procedure writing(String signature, String description, Body body) {
+        return of(signature, description, Mode.WRITE, body);
     }
 
-    private static Procedure of(String signature, String description, boolean isUpdate, Body body) {
+    public static Procedure of(String signature, String description, Mode mode, Body body) {
         int open = signature.indexOf('(');
         int close = signature.indexOf(')');
         return new Procedure(
@@ -59,7 +73,7 @@ public record Procedure(
                 description,
                 fields(signature.substring(open + 1, close)),
                 fields(signature.substring(close + 1).replace(" YIELD ", "")),
-                isUpdate,
+                mode,
                 body);
     }
 

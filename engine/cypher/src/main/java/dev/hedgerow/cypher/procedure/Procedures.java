@@ -1,6 +1,7 @@
 package dev.hedgerow.cypher.procedure;
 
 import dev.hedgerow.cypher.Embedder;
+import dev.hedgerow.cypher.apoc.Apoc;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,11 @@ public interface Procedures {
             Stream.of(
                             AlgorithmProcedures.all(),
                             DatabaseProcedures.all(),
-                            MetaProcedures.all(),
-                            RuleProcedures.all(),
+                            DbmsProcedures.all(),
                             SearchProcedures.all(),
-                            WriteProcedures.all(),
-                            List.of(NodeMerge.PROCEDURE, EmbedProcedure.of(Embedder.NONE)),
-                            PathProcedures.all())
+                            VectorProcedures.all(),
+                            List.of(EmbedProcedure.of(Embedder.NONE)),
+                            Apoc.procedures())
                     .flatMap(List::stream)
                     .sorted(Comparator.comparing(Procedure::name))
                     .toList();
@@ -34,6 +34,7 @@ public interface Procedures {
                     Stream.of(
                                     BUILT_IN,
                                     ShowProcedures.all(),
+                                    DbmsProcedures.tables(),
                                     SearchProcedures.ofClauses(),
                                     DetachedValues.all())
                             .flatMap(List::stream));

@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
 /** The properties of some entities that were read, with their types. */
-final class PropertyCensus {
+public final class PropertyCensus {
     private static final int ENTRY_BYTES = 256;
 
     private final Call call;
@@ -20,27 +20,28 @@ final class PropertyCensus {
     private long entities;
 
     /** How often a property was seen, and its types in the order of their first appearance. */
-    static final class Property {
+    public static final class Property {
         private final Set<String> types = new LinkedHashSet<>();
         private long count;
 
-        List<String> types() {
+        public List<String> types() {
             return List.copyOf(types);
         }
 
-        long count() {
+        public long count() {
             return count;
         }
     }
 
-    PropertyCensus(Call call, Function<Object, String> typeName) {
+    public PropertyCensus(Call call, Function<Object, String> typeName) {
         this.call = call;
         this.typeName = typeName;
         call.reserve(ENTRY_BYTES);
     }
 
     /** A census for each set of labels, in which the labels are sorted. It reads all nodes. */
-    static Map<List<String>, PropertyCensus> ofNodes(Call call, Function<Object, String> typeName) {
+    public static Map<List<String>, PropertyCensus> ofNodes(
+            Call call, Function<Object, String> typeName) {
         GraphData graph = call.graph();
         var all = new LinkedHashMap<List<String>, PropertyCensus>();
         call.read(graph.nodes(_ -> true).scan())
@@ -53,7 +54,7 @@ final class PropertyCensus {
     }
 
     /** A census for each group of relationships. It reads all of them. */
-    static <K> Map<K, PropertyCensus> ofRelationships(
+    public static <K> Map<K, PropertyCensus> ofRelationships(
             Call call, LongFunction<K> group, Function<Object, String> typeName) {
         GraphData graph = call.graph();
         var all = new LinkedHashMap<K, PropertyCensus>();
@@ -65,18 +66,16 @@ final class PropertyCensus {
         return all;
     }
 
-    static List<String> sorted(Set<String> labels) {
+    public static List<String> sorted(Set<String> labels) {
         return labels.stream().sorted().toList();
     }
 
     /** Such as {@code :`A`:`B`}. */
-    static String title(List<String> labels) {
-        return labels.stream()
-                .map(each -> ":" + ShowProcedures.quoted(each))
-                .collect(Collectors.joining());
+    public static String title(List<String> labels) {
+        return labels.stream().map(each -> ":" + Rules.quoted(each)).collect(Collectors.joining());
     }
 
-    void add(Map<String, Object> values) {
+    public void add(Map<String, Object> values) {
         entities++;
         call.budget().step(4L * values.size());
         values.forEach((name, value) -> {
@@ -88,11 +87,11 @@ final class PropertyCensus {
         });
     }
 
-    long entities() {
+    public long entities() {
         return entities;
     }
 
-    Map<String, Property> properties() {
+    public Map<String, Property> properties() {
         return properties;
     }
 }

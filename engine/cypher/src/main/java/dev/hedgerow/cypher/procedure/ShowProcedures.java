@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,14 +44,13 @@ public final class ShowProcedures {
     private ShowProcedures() {}
 
     /**
-     * @param defaults how many of the columns are shown without {@code YIELD}
+     * @param defaults the columns that are shown without {@code YIELD}
      */
-    public record Table(Procedure procedure, int defaults) {
+    public record Table(Procedure procedure, List<String> defaults) {
         public List<String> columns(boolean all) {
-            return procedure.outputs().stream()
-                    .map(Procedure.Field::name)
-                    .limit(all ? Long.MAX_VALUE : defaults)
-                    .toList();
+            return all
+                    ? procedure.outputs().stream().map(Procedure.Field::name).toList()
+                    : defaults;
         }
     }
 
@@ -62,19 +60,28 @@ public final class ShowProcedures {
                 .toList();
     }
 
-    private static Table table(String name, String defaults, String others, Procedure.Body body) {
-        String columns = (defaults + " " + others).replace(" ", ": ANY, ") + ": ANY";
+    static Table table(String name, String defaults, String others, Procedure.Body body) {
+        return table(name, defaults, defaults + " " + others, "STRING", body);
+    }
+
+    /**
+     * @param all the columns after {@code YIELD *}
+     */
+    static Table table(
+            String name, String defaults, String all, String filter, Procedure.Body body) {
+        String columns = all.replace(" ", ": ANY, ") + ": ANY";
         return new Table(
-                Procedure.reading("show " + name + "(filter: STRING) YIELD " + columns, "", body),
-                defaults.split(" ", -1).length);
+                Procedure.reading(
+                        "show " + name + "(filter: " + filter + ") YIELD " + columns, "", body),
+                List.of(defaults.split(" ", -1)));
     }
 
     /** An index is online when its command returns. A uniqueness or key constraint owns one. */
     private static void indexes(Call call) {
         long id = 0;
-        for (SchemaRule rule : RuleProcedures.rules(call)) {
+        for (SchemaRule rule : Rules.of(call)) {
             id++;
-            String type = RuleProcedures.indexType(rule);
+            String type = Rules.indexType(rule);
             if (!type.isEmpty() && List.of("ALL", type).contains(call.get(String.class, 0))) {
                 call.emit(
                         id,
@@ -82,7 +89,7 @@ public final class ShowProcedures {
                         "ONLINE",
                         100.0,
                         type,
-                        entityType(rule),
+                        Rules.entityType(rule),
                         rule.labels(),
                         Stream.concat(rule.properties().stream(), rule.options().filters().stream())
                                 .toList(),
@@ -93,7 +100,7 @@ public final class ShowProcedures {
                         null,
                         options(rule),
                         "",
-                        statement(rule));
+                        Rules.statement(rule));
             }
         }
     }
@@ -101,28 +108,25 @@ public final class ShowProcedures {
     private static void constraints(Call call) {
         List<String> filter = List.of(call.get(String.class, 0).split(" ", -1));
         long id = 0;
-        for (SchemaRule rule : RuleProcedures.rules(call)) {
+        for (SchemaRule rule : Rules.of(call)) {
             id++;
             if (!rule.kind().isIndex()
-                    && List.of("ALL", entityType(rule), rule.kind().name()).containsAll(filter)) {
-                boolean ownsIndex = !RuleProcedures.indexType(rule).isEmpty();
+                    && List.of("ALL", Rules.entityType(rule), rule.kind().name())
+                            .containsAll(filter)) {
+                boolean ownsIndex = !Rules.indexType(rule).isEmpty();
                 call.emit(
                         id,
                         rule.name(),
-                        RuleProcedures.constraintType(rule),
-                        entityType(rule),
+                        Rules.constraintType(rule),
+                        Rules.entityType(rule),
                         List.of(rule.label()),
                         rule.properties(),
                         ownsIndex ? rule.name() : null,
                         rule.kind() == Kind.PROPERTY_TYPE ? rule.propertyType() : null,
                         ownsIndex ? options(rule) : null,
-                        statement(rule));
+                        Rules.statement(rule));
             }
         }
-    }
-
-    private static String entityType(SchemaRule rule) {
-        return rule.isOfNodes() ? "NODE" : "RELATIONSHIP";
     }
 
     private static Map<String, Object> options(SchemaRule rule) {
@@ -134,67 +138,12 @@ public final class ShowProcedures {
                         rule.kind().provider()));
     }
 
-    /** The command that creates a rule. */
-    static String statement(SchemaRule rule) {
-        String variable = rule.isOfNodes() ? "n" : "r";
-        String labels =
-                rule.labels().stream().map(ShowProcedures::quoted).collect(Collectors.joining("|"));
-        String target =
-                quoted(rule.name())
-                        + " FOR "
-                        + (rule.isOfNodes() ? "(n:" + labels + ")" : "()-[r:" + labels + "]-()");
-        String properties = "(" + accesses(variable, rule.properties()) + ")";
-        if (rule.kind().isSearch()) {
-            List<String> filters = rule.options().filters();
-            return "CREATE %s INDEX %s ON %s%s OPTIONS {indexConfig: {%s}}"
-                    .formatted(
-                            RuleProcedures.indexType(rule),
-                            target,
-                            rule.kind() == Kind.VECTOR_INDEX
-                                    ? properties
-                                    : "EACH [" + accesses(variable, rule.properties()) + "]",
-                            filters.isEmpty() ? "" : " WITH [" + accesses(variable, filters) + "]",
-                            IndexConfig.of(rule).entrySet().stream()
-                                    .map(each ->
-                                            quoted(each.getKey())
-                                                    + ": "
-                                                    + (each.getValue() instanceof String text
-                                                            ? "'" + text + "'"
-                                                            : each.getValue()))
-                                    .collect(Collectors.joining(", ")));
-        }
-        if (rule.kind().isIndex()) {
-            return "CREATE %s INDEX %s ON %s"
-                    .formatted(RuleProcedures.indexType(rule), target, properties);
-        }
-        return "CREATE CONSTRAINT %s REQUIRE %s IS %s"
-                .formatted(
-                        target,
-                        properties,
-                        switch (rule.kind()) {
-                            case UNIQUENESS -> "UNIQUE";
-                            case KEY -> entityType(rule) + " KEY";
-                            case EXISTENCE -> "NOT NULL";
-                            default -> ":: " + rule.propertyType();
-                        });
-    }
-
-    private static String accesses(String variable, List<String> properties) {
-        return properties.stream()
-                .map(each -> variable + "." + quoted(each))
-                .collect(Collectors.joining(", "));
-    }
-
-    static String quoted(String name) {
-        return "`" + name.replace("`", "``") + "`";
-    }
-
     private static void procedures(Call call) {
         for (Procedure each : Procedures.BUILT_IN) {
             call.emit(
                     each.name(),
                     each.description(),
-                    each.isUpdate() ? "WRITE" : "READ",
+                    each.mode() == Procedure.Mode.BATCHES ? "WRITE" : each.mode().name(),
                     false,
                     each.signature(),
                     described(each.inputs()),

@@ -4,13 +4,16 @@ import dev.hedgerow.cypher.EntityReader;
 import dev.hedgerow.cypher.GraphData.PropertyReader;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 
 /** Nodes and relationships that exist only in a result. Their numbers are negative. */
-final class VirtualGraph implements EntityReader {
+public final class VirtualGraph implements EntityReader {
     /** The number of the first entity; -1 stands for null. */
     private static final long FIRST = -2;
 
@@ -20,25 +23,20 @@ final class VirtualGraph implements EntityReader {
      * @param labels of a node, or the type of a relationship
      */
     private record Entity(
-            String id,
-            Set<String> labels,
-            Map<String, Object> properties,
-            long source,
-            long target) {}
+            String id, Set<String> labels, Map<String, Object> properties, List<NodeValue> ends) {}
 
-    NodeValue node(String id, Set<String> labels, Map<String, Object> properties) {
-        return new NodeValue(this, add(new Entity(id, labels, properties, FIRST, FIRST)));
+    public NodeValue node(String id, Set<String> labels, Map<String, Object> properties) {
+        return new NodeValue(this, add(new Entity(id, labels, properties, List.of())));
     }
 
-    RelationshipValue relationship(
+    public RelationshipValue relationship(
             String id,
             String type,
             NodeValue source,
             NodeValue target,
             Map<String, Object> properties) {
         return new RelationshipValue(
-                this,
-                add(new Entity(id, Set.of(type), properties, source.number(), target.number())));
+                this, add(new Entity(id, Set.of(type), properties, List.of(source, target))));
     }
 
     private long add(Entity entity) {
@@ -77,12 +75,37 @@ final class VirtualGraph implements EntityReader {
 
     @Override
     public long source(long relationship) {
-        return entity(relationship).source();
+        return sourceNode(relationship).number();
+    }
+
+    /** The ends can be nodes of another graph. */
+    @Override
+    public NodeValue sourceNode(long relationship) {
+        return entity(relationship).ends().getFirst();
+    }
+
+    @Override
+    public NodeValue targetNode(long relationship) {
+        return entity(relationship).ends().getLast();
+    }
+
+    /** Clients tell entities apart by this number, also those of several queries. */
+    @Override
+    public long numericNodeId(long node) {
+        return -2
+                - (UUID.nameUUIDFromBytes(nodeId(node).getBytes(StandardCharsets.UTF_8))
+                                .getMostSignificantBits()
+                        >>> 12);
+    }
+
+    @Override
+    public long numericRelationshipId(long relationship) {
+        return numericNodeId(relationship);
     }
 
     @Override
     public long target(long relationship) {
-        return entity(relationship).target();
+        return targetNode(relationship).number();
     }
 
     @Override
@@ -98,5 +121,22 @@ final class VirtualGraph implements EntityReader {
     @Override
     public String relationshipId(long relationship) {
         return entity(relationship).id();
+    }
+
+    /**
+     * @param names the label of the source, the type, and the label of the target
+     */
+    public RelationshipValue connect(
+            Call call,
+            Map<String, NodeValue> nodes,
+            List<String> names,
+            Map<String, Object> properties) {
+        call.reserve(512);
+        return relationship(
+                PropertyCensus.title(names),
+                names.get(1),
+                Objects.requireNonNull(nodes.get(names.getFirst())),
+                Objects.requireNonNull(nodes.get(names.getLast())),
+                properties);
     }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.FunctionCall;
 import dev.hedgerow.cypher.ast.ExpressionTree;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.function.Signature;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -100,12 +101,16 @@ final class FunctionCheck {
     }
 
     private static RuntimeException unknown(FunctionCall call) {
-        String equivalent = EQUIVALENTS.get(call.name());
+        String lower = Keywords.lower(call.name());
+        String equivalent =
+                lower.startsWith("gds.")
+                        ? ProcedureCheck.insteadOfGds(lower)
+                        : EQUIVALENTS.get(lower);
         var names = new ArrayList<>(FunctionLibrary.names());
         String fix =
                 equivalent != null
                         ? "use " + equivalent
-                        : SpellingSuggester.word(call.name(), names)
+                        : SpellingSuggester.word(lower, names)
                                 .map(name -> "did you mean '" + name + "'?")
                                 .orElse("");
         return CypherError.UNKNOWN_FUNCTION.at(

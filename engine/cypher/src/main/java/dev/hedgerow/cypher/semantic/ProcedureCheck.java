@@ -5,20 +5,24 @@ import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.ast.Clause;
 import dev.hedgerow.cypher.ast.Expression;
 import dev.hedgerow.cypher.ast.Expression.Variable;
+import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedure.Field;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.procedure.SearchProcedures;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /** Checks calls of procedures. */
 final class ProcedureCheck {
+    private static final String ALGORITHMS = "hedgerow.algo.";
     private static final Set<String> NUMBERS = Set.of("INTEGER", "FLOAT", "NUMBER");
 
     private final GraphVocabulary vocabulary;
     private final Procedures procedures;
+    private final Set<Procedure.Mode> modes = EnumSet.noneOf(Procedure.Mode.class);
     private final ExpressionAnalyzer expressions;
 
     ProcedureCheck(
@@ -42,8 +46,14 @@ final class ProcedureCheck {
                         .orElseThrow(() ->
                                 CypherError.PROCEDURE_NOT_FOUND.at(
                                         position,
-                                        "The procedure '%s' does not exist."
-                                                .formatted(call.name())));
+                                        "The procedure '%s' does not exist%s."
+                                                .formatted(
+                                                        call.name(),
+                                                        call.name().startsWith("gds.")
+                                                                ? "; use "
+                                                                        + insteadOfGds(call.name())
+                                                                : "")));
+        modes.add(procedure.mode());
         arguments(call, procedure, variables, alone);
         checkIndex(call);
         if (call.yieldsAll() && !alone) {
@@ -95,8 +105,38 @@ final class ProcedureCheck {
         }
     }
 
-    boolean isUpdate(Clause.CallProcedure call) {
-        return procedures.find(call.name()).filter(Procedure::isUpdate).isPresent();
+    /** The modes of the procedures that were checked. */
+    Set<Procedure.Mode> modes() {
+        return Set.copyOf(modes);
+    }
+
+    boolean has(Procedure.Mode mode, Clause clause) {
+        return clause instanceof Clause.CallProcedure call
+                && procedures.find(call.name()).filter(each -> each.mode() == mode).isPresent();
+    }
+
+    /** What replaces a name of Graph Data Science. */
+    static String insteadOfGds(String name) {
+        String word =
+                Keywords.lower(name)
+                        .replace("leiden", "louvain")
+                        .replace("dijkstra", "shortestpath");
+        if (word.contains(".similarity.")) {
+            return "vector.similarity.cosine or vector.similarity.euclidean, because there is no Graph Data Science";
+        }
+        List<String> own =
+                Procedures.BUILT_IN.stream()
+                        .map(Procedure::name)
+                        .filter(each -> each.startsWith(ALGORITHMS))
+                        .toList();
+        List<String> same =
+                own.stream()
+                        .filter(each ->
+                                word.contains(
+                                        "." + Keywords.lower(each.substring(ALGORITHMS.length()))))
+                        .toList();
+        return String.join(" or ", same.isEmpty() ? own : same)
+                + " without a projection, because there is no Graph Data Science";
     }
 
     private void arguments(

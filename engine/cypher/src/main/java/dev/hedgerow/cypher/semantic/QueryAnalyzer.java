@@ -10,6 +10,7 @@ import dev.hedgerow.cypher.ast.Expression.SubqueryKind;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.procedure.CsvProcedure;
+import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.ArrayList;
@@ -30,12 +31,16 @@ public final class QueryAnalyzer {
     /**
      * @param batches for each {@code IN TRANSACTIONS}, in their order
      */
-    public record Analysis(UsedNames names, UsedProperties properties, List<BatchScope> batches) {}
+    public record Analysis(
+            UsedNames names,
+            UsedProperties properties,
+            List<BatchScope> batches,
+            Set<Procedure.Mode> calls) {}
 
     /**
      * The variables before a {@code CALL { … } IN TRANSACTIONS}, and the columns of its subquery.
      */
-    public record BatchScope(List<String> variables, List<String> columns) {}
+    public record BatchScope(Clause clause, List<String> variables, List<String> columns) {}
 
     private QueryAnalyzer(GraphVocabulary vocabulary, Procedures procedures, Budget budget) {
         this.names = new NameCheck(vocabulary);
@@ -56,7 +61,10 @@ public final class QueryAnalyzer {
         var analyzer = new QueryAnalyzer(vocabulary, procedures, budget);
         analyzer.query(query, _ -> new Variables(), Place.QUERY);
         return new Analysis(
-                analyzer.names.used(), analyzer.names.properties(), List.copyOf(analyzer.batches));
+                analyzer.names.used(),
+                analyzer.names.properties(),
+                List.copyOf(analyzer.batches),
+                analyzer.procedures.modes());
     }
 
     PatternAnalyzer patterns() {
@@ -98,12 +106,17 @@ public final class QueryAnalyzer {
 
     private boolean changesGraph(Clause clause) {
         return isUpdate(clause)
-                || (clause instanceof Clause.CallProcedure procedure
-                        && procedures.isUpdate(procedure))
+                || procedures.has(Procedure.Mode.WRITE, clause)
                 || (clause instanceof Clause.CallSubquery call
                         && call.query().parts().stream()
                                 .flatMap(each -> each.clauses().stream())
                                 .anyMatch(this::changesGraph));
+    }
+
+    private boolean commitsRows(Clause clause) {
+        return changesGraph(clause)
+                || clause instanceof Clause.InTransactions
+                || procedures.has(Procedure.Mode.BATCHES, clause);
     }
 
     private static boolean isUpdate(Clause clause) {
@@ -148,6 +161,22 @@ public final class QueryAnalyzer {
                         batched.call().position(),
                         "IN TRANSACTIONS cannot be in a subquery or UNION, or follow a clause that writes.");
             }
+            if (clause instanceof Clause.CallProcedure call
+                    && (hasWritten || !isWholeQuery)
+                    && procedures.has(Procedure.Mode.BATCHES, call)) {
+                throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                        call.position(),
+                        "%s commits by itself, so it cannot be in a subquery or UNION, or follow a clause that writes."
+                                .formatted(call.name()));
+            }
+            if (clause instanceof Clause.CallProcedure call
+                    && procedures.has(Procedure.Mode.SCHEMA, call)
+                    && (!isWholeQuery || part.clauses().stream().anyMatch(this::commitsRows))) {
+                throw CypherError.INVALID_CLAUSE_COMPOSITION.at(
+                        call.position(),
+                        "%s changes the schema, so it cannot be in a subquery or UNION, or beside a clause that writes."
+                                .formatted(call.name()));
+            }
             hasWritten |= changesGraph(clause);
         }
     }
@@ -181,6 +210,10 @@ public final class QueryAnalyzer {
                             call.position(), "A query that reads ends with RETURN.");
                 }
                 columns = clauses.size() == 1 ? yielded : List.of();
+                if (procedures.has(Procedure.Mode.BATCHES, call)) {
+                    variables.dropHidden();
+                    batches.add(new BatchScope(call, variables.names(), columns));
+                }
             } else {
                 clause(clause, variables);
                 boolean ends =
@@ -283,7 +316,7 @@ public final class QueryAnalyzer {
         List<String> before = variables.names();
         subquery(clause.call(), variables);
         List<String> after = variables.names();
-        batches.add(new BatchScope(before, after.subList(before.size(), after.size())));
+        batches.add(new BatchScope(clause, before, after.subList(before.size(), after.size())));
         if (clause.status() != null) {
             variables.declare(clause.status().name(), StaticType.MAP, clause.status().position());
         }

@@ -82,6 +82,11 @@ public final class Budget {
         return new Budget(clock, deadline, bytesMax, stop, own);
     }
 
+    /** The budget of a nested query: the memory that this one has left. The caller closes it. */
+    public Budget nested() {
+        return new Budget(clock, deadline, bytesMax - bytes, cancellation, account, spill);
+    }
+
     /**
      * For work outside the operators. Its checkpoints watch the deadline too, and its memory counts
      * against the token but not against the limit for rows.

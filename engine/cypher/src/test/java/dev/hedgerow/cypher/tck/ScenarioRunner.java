@@ -256,7 +256,7 @@ public final class ScenarioRunner {
                         "Declared by the scenario.",
                         inputs,
                         outputs,
-                        false,
+                        Procedure.Mode.READ,
                         call ->
                                 rows.stream()
                                         .filter(row ->

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Origin;
@@ -33,9 +34,6 @@ public interface Access {
      */
     void checkSchemaChange(GraphId graph, String branch, boolean addsRule);
 
-    /** Whether the caller sees {@code GRAPH} or {@code GRAPH@BRANCH}. */
-    boolean exists(String address);
-
-    /** Creates an open graph, or a branch from the head of main. Fails with ALREADY_EXISTS. */
-    void create(String address);
+    /** The other graphs and transactions, as far as the caller may see and change them. */
+    Dbms.Catalog catalog();
 }

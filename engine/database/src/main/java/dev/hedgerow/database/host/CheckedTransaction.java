@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transaction of a session: a {@link GraphTransaction} that asks its {@link Access} at each
  * statement and at the commit. After a failure, it can only be closed. It has either writes, or
- * commands for indexes and constraints, or one {@code CREATE DATABASE}. Its commands edit a pending
+ * commands for indexes and constraints, or one command for a database. Its commands edit a pending
  * schema, which its statements see, and which becomes one commit.
  */
 public final class CheckedTransaction implements AutoCloseable {
@@ -35,7 +35,7 @@ public final class CheckedTransaction implements AutoCloseable {
     private static final String UNMIXED =
             "A transaction changes either rows, or indexes and constraints.";
     private static final String ALONE =
-            "CREATE DATABASE must be the only statement of its transaction.";
+            "A command that creates or drops a database must be the only statement of its transaction.";
 
     private final Engine engine;
     private final Access access;
@@ -47,7 +47,7 @@ public final class CheckedTransaction implements AutoCloseable {
     private final GraphTransaction transaction;
     private final List<RuleEdit> edits = new ArrayList<>();
     private Optional<Schema> pending = Optional.empty();
-    private Command.@Nullable CreateDatabase creation;
+    private Command.@Nullable OfDatabase ofDatabase;
     private boolean hasStatement;
     private volatile @Nullable HedgerowException ended;
     private Optional<String> firstWrite = Optional.empty();
@@ -99,7 +99,8 @@ public final class CheckedTransaction implements AutoCloseable {
                                         kind,
                                         settings.isSerializable(),
                                         access.account(),
-                                        settings.cancellation()));
+                                        settings.cancellation(),
+                                        new Administration(engine, call(), this::change)));
         engine.watchdog().add(this);
     }
 
@@ -122,7 +123,7 @@ public final class CheckedTransaction implements AutoCloseable {
             // a statement keeps its graph from hibernating
             var _ = engine.graphs().open(graph.entry());
         }
-        if (creation != null) {
+        if (ofDatabase != null) {
             throw forbidden(ALONE);
         }
         var request =
@@ -167,27 +168,35 @@ public final class CheckedTransaction implements AutoCloseable {
         if (settings.isAutoCommit()) {
             return commands.execute(call(), command);
         }
-        if (command instanceof Command.CreateDatabase create) {
+        if (command instanceof Command.OfDatabase change) {
             if (hasStatement) {
                 throw forbidden(ALONE);
             }
-            creation = create;
-            return commands.check(call(), create);
+            ofDatabase = change;
+            return commands.check(call(), change);
         }
-        if (edits.size() == COMMANDS_MAX) {
+        return edit(List.of(command));
+    }
+
+    private void change(List<Command> all) {
+        var _ = settings.isAutoCommit() ? commands.execute(call(), all) : edit(all);
+    }
+
+    private boolean edit(List<Command> all) {
+        if (edits.size() >= COMMANDS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "A transaction has at most %,d commands. Use several.".formatted(COMMANDS_MAX));
         }
-        RuleEdit edit = RuleEdit.of(command);
-        Optional<Schema> edited = commands.check(call(), edit, pending);
+        List<RuleEdit> added = all.stream().map(RuleEdit::of).toList();
+        Optional<Schema> edited = commands.check(call(), added, pending);
         if (edited.isEmpty()) {
             return false;
         }
         if (firstWrite.isPresent()) {
             throw forbidden(UNMIXED);
         }
-        edits.add(edit);
+        edits.addAll(added);
         pending = edited;
         transaction.useSchema(edited.get());
         return true;
@@ -217,6 +226,7 @@ public final class CheckedTransaction implements AutoCloseable {
     }
 
     private void check() {
+        noteTermination();
         HedgerowException reason = ended;
         if (reason != null) {
             throw reason;
@@ -237,12 +247,22 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** Called by the watchdog. An outage or a move ends nothing here: the next request meets it. */
     void watch() {
+        noteTermination();
         try {
             dependencies.check();
         } catch (HedgerowException e) {
             if (!e.failure().kind().ours()) {
                 end(e);
             }
+        }
+    }
+
+    private void noteTermination() {
+        if (ended == null && settings.cancellation().isRequested()) {
+            ended =
+                    HedgerowException.of(
+                            Failure.CANCELLED,
+                            "The transaction was terminated, and is rolled back.");
         }
     }
 
@@ -282,11 +302,11 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** Commits an explicit transaction. */
     public void commit(Duration timeout) {
-        if (creation != null || !edits.isEmpty()) {
+        if (ofDatabase != null || !edits.isEmpty()) {
             check();
             var _ =
-                    creation != null
-                            ? commands.execute(call(), creation)
+                    ofDatabase != null
+                            ? commands.execute(call(), ofDatabase)
                             : commands.commit(call(), List.copyOf(edits));
             return;
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -32,12 +33,23 @@ public final class Commands {
 
     /** Executes a command, and returns whether it has changed anything. */
     public boolean execute(Call call, Command command) {
-        if (command instanceof Command.CreateDatabase create) {
-            return check(call, create)
-                    && create(call.access(), create.name(), create.ifNotExists());
+        if (command instanceof Command.OfDatabase change) {
+            if (!check(call, change)) {
+                return false;
+            }
+            return switch (change) {
+                case Command.CreateDatabase create ->
+                        create(call.access(), create.name(), create.ifNotExists());
+                case Command.DropDatabase drop -> drop(call.access(), drop);
+            };
         }
-        RuleEdit edit = RuleEdit.of(command);
-        return check(call, edit, Optional.empty()).isPresent() && commit(call, List.of(edit));
+        return execute(call, List.of(command));
+    }
+
+    /** Executes commands for indexes and constraints as one commit. */
+    public boolean execute(Call call, List<Command> commands) {
+        List<RuleEdit> edits = commands.stream().map(RuleEdit::of).toList();
+        return check(call, edits, Optional.empty()).isPresent() && commit(call, edits);
     }
 
     /**
@@ -46,13 +58,10 @@ public final class Commands {
      *
      * @param pending the result of the transaction's earlier edits
      */
-    Optional<Schema> check(Call call, RuleEdit edit, Optional<Schema> pending) {
-        Optional<Schema> edited =
-                RuleEdit.apply(List.of(edit), pending.orElseGet(() -> stored(call)));
+    Optional<Schema> check(Call call, List<RuleEdit> edits, Optional<Schema> pending) {
+        Optional<Schema> edited = RuleEdit.apply(edits, pending.orElseGet(() -> stored(call)));
         if (edited.isPresent()) {
-            var _ =
-                    rules.authorize(
-                            call.access(), call.graph(), call.at(), List.of(edit), call.mayWrite());
+            var _ = rules.authorize(call.access(), call.graph(), call.at(), edits, call.mayWrite());
         }
         return edited;
     }
@@ -68,18 +77,46 @@ public final class Commands {
         return rules.apply(call.access(), call.graph(), call.at(), edits);
     }
 
-    /** Returns whether the database would be created now. */
-    boolean check(Call call, Command.CreateDatabase command) {
-        if (call.access().exists(command.name())) {
-            if (!command.ifNotExists()) {
-                throw existing(command.name());
-            }
-            return false;
-        }
-        if (!call.mayWrite()) {
+    /** Returns whether the command would change the catalog now. */
+    boolean check(Call call, Command.OfDatabase command) {
+        Dbms.Catalog catalog = call.access().catalog();
+        boolean changes =
+                switch (command) {
+                    case Command.CreateDatabase(String name, boolean ifNotExists) ->
+                            !catalog.exists(name) || skip(ifNotExists, existing(name));
+                    case Command.DropDatabase(String name, boolean ifExists) ->
+                            catalog.exists(name)
+                                    || skip(
+                                            ifExists,
+                                            HedgerowException.of(
+                                                    Failure.GRAPH_NOT_FOUND,
+                                                    "There is no database '%s'. Add IF EXISTS, or look for it with SHOW DATABASES."
+                                                            .formatted(name)));
+                };
+        if (changes && !call.mayWrite()) {
             throw readOnly();
         }
-        return true;
+        return changes;
+    }
+
+    private static boolean skip(boolean isOptional, HedgerowException otherwise) {
+        if (!isOptional) {
+            throw otherwise;
+        }
+        return false;
+    }
+
+    private static boolean drop(Access access, Command.DropDatabase command) {
+        try {
+            access.catalog().drop(command.name());
+            return true;
+        } catch (HedgerowException e) {
+            return skip(
+                    command.ifExists()
+                            && (e.failure() == Failure.GRAPH_NOT_FOUND
+                                    || e.failure() == Failure.BRANCH_NOT_FOUND),
+                    e);
+        }
     }
 
     /** The failure of a write in a request that only reads. */
@@ -97,7 +134,7 @@ public final class Commands {
      */
     public static boolean create(Access access, String address, boolean mayExist) {
         try {
-            access.create(address);
+            access.catalog().create(address);
             return true;
         } catch (HedgerowException e) {
             if (e.failure() != Failure.ALREADY_EXISTS) {
@@ -118,14 +155,14 @@ public final class Commands {
                 Map.of("detail", "ExistingDatabaseFound"));
     }
 
-    /** The branch in the name of a new database. */
+    /** The branch in the name of a database that is created or dropped. */
     public static String branch(ViewAddress.OfGraph address) {
         if (address.view() instanceof ViewAddress.Head(String branch)) {
             return branch;
         }
         throw HedgerowException.of(
                 Failure.INVALID_REQUEST,
-                "'%s' cannot be created: a new database is GRAPH or GRAPH@BRANCH"
+                "'%s' is a state of the past: a database that can be created or dropped is GRAPH or GRAPH@BRANCH"
                         .formatted(address));
     }
 }

@@ -33,7 +33,7 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
             }
             case SchemaRule.Command.Drop(String name, boolean isIndex, boolean ifExists) ->
                     new RuleEdit(null, name, isIndex, ifExists);
-            case SchemaRule.Command.CreateDatabase _ ->
+            case SchemaRule.Command.OfDatabase _ ->
                     throw new IllegalArgumentException("no rule: " + command);
         };
     }
@@ -139,8 +139,13 @@ record RuleEdit(@Nullable LabelRule added, String name, boolean isIndex, boolean
                         : existing
                                 + (other.name().equals(name) ? "WithName" : "")
                                 + "AlreadyExists",
-                "The %s cannot be created, because the %s already exists. Drop that one%s"
-                        .formatted(rule, other, isSatisfied ? ", or add IF NOT EXISTS" : " first"));
+                // neomodel looks for the first words
+                "There already exists %s, the %s, so the %s cannot be created. Drop that one%s"
+                        .formatted(
+                                other.kind().isIndex() ? "an index" : "a constraint",
+                                other,
+                                rule,
+                                isSatisfied ? ", or add IF NOT EXISTS" : " first"));
     }
 
     private boolean drop(List<LabelRule> rules) {

@@ -75,6 +75,10 @@ public final class WorkScheduler {
         public Job(String owner) {
             this.owner = owner;
         }
+
+        public String owner() {
+            return owner;
+        }
     }
 
     /** Runs one part of a job. */

@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Queries;
+import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns.Branch;
 import dev.hedgerow.query.admission.WriteTurns.WaitLimit;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +60,7 @@ public final class LockTable {
 
     private Commit forgotten = Commit.NONE;
     private long sequence;
-    private int owners;
+    private final Set<Owner> owners = new LinkedHashSet<>();
     private int waiters;
     private long deadlocks;
 
@@ -125,15 +128,34 @@ public final class LockTable {
     }
 
     /** Begins a transaction, before it reads its first snapshot. */
-    Owner open(Branch branch) {
+    Owner open(Branch branch, WorkScheduler.Job job) {
         return locked(() -> {
-            owners++;
-            return new Owner(branch, ++sequence);
+            var owner = new Owner(branch, job, ++sequence);
+            owners.add(owner);
+            return owner;
         });
     }
 
+    /**
+     * @param waitsFor the holders of the lock that the job waits for
+     */
+    public record Holdings(int locks, List<WorkScheduler.Job> waitsFor) {
+        public static final Holdings NONE = new Holdings(0, List.of());
+    }
+
+    /** Of each job that has a lock or waits for one. */
+    public Map<WorkScheduler.Job, Holdings> holdings() {
+        return locked(() ->
+                owners.stream()
+                        .filter(each -> each.awaited != null || !each.grants.isEmpty())
+                        .collect(
+                                Collectors.toMap(
+                                        each -> each.job, Owner::holdings, (_, later) -> later)));
+    }
+
     public Queries.Transactions statistics() {
-        return locked(() -> new Queries.Transactions(owners, entries.size(), waiters, deadlocks));
+        return locked(
+                () -> new Queries.Transactions(owners.size(), entries.size(), waiters, deadlocks));
     }
 
     private <T> T locked(Supplier<T> work) {
@@ -158,6 +180,7 @@ public final class LockTable {
     final class Owner {
         private final Branch branch;
         private final long birth;
+        private final WorkScheduler.Job job;
         private final Condition decided = mutex.newCondition();
 
         /** Those of earlier statements first. */
@@ -172,9 +195,17 @@ public final class LockTable {
         private @Nullable Grant awaited;
         private Verdict verdict = Verdict.GRANTED;
 
-        private Owner(Branch branch, long birth) {
+        private Owner(Branch branch, WorkScheduler.Job job, long birth) {
             this.branch = branch;
+            this.job = job;
             this.birth = birth;
+        }
+
+        private Holdings holdings() {
+            List<Owner> holders = awaited == null ? List.of() : awaited.entry().holders();
+            return new Holdings(
+                    grants.size(),
+                    holders.stream().filter(each -> !equals(each)).map(each -> each.job).toList());
         }
 
         /** Called before each snapshot is read. */
@@ -355,7 +386,7 @@ public final class LockTable {
         /** Returns all locks, after the commit has become visible if there is one. */
         void unlock(Optional<CommitTimestamp> commit) {
             underLock(() -> {
-                if (owners > 1) {
+                if (owners.size() > 1) {
                     commit.ifPresent(timestamp -> remember(new Commit(++sequence, timestamp)));
                 }
                 release(0);
@@ -390,7 +421,8 @@ public final class LockTable {
         void close() {
             underLock(() -> {
                 release(0);
-                if (--owners == 0 && !commits.isEmpty()) {
+                owners.remove(this);
+                if (owners.isEmpty() && !commits.isEmpty()) {
                     commits = new LinkedHashMap<>();
                 }
             });

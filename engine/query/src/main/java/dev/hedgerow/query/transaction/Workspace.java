@@ -112,7 +112,7 @@ public final class Workspace implements AutoCloseable {
         this.isSerializable = isSerializable;
         this.claims = graph.uniqueClaims();
         this.memory = shared.scheduler().lease(job);
-        this.locks = shared.locks().open(this.branch);
+        this.locks = shared.locks().open(this.branch, job);
     }
 
     public boolean isSerializable() {

@@ -34,7 +34,7 @@ public final class CoreRoutes {
                         new RowRoutes(core.rows(), core.catalog()).routes(),
                         new SearchRoutes(core.cypher(), core.rows()).routes(),
                         new LoadRoute(core.rows()).routes(),
-                        new CypherRoutes(core.cypher(), clock).routes(),
+                        new CypherRoutes(core.cypher(), core.transactions(), clock).routes(),
                         new OperationRoutes(operations, core.branches(), targets, clock).routes(),
                         new StorageRoutes(operations, core.storage(), core.catalog()).routes(),
                         new BackupRoute(core.storage(), checkBackup).routes(),

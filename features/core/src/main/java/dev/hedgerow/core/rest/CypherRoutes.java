@@ -13,11 +13,14 @@ import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.OpenTransactions;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryParameters;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.RunningQueries.RunningQuery;
@@ -34,7 +37,10 @@ final class CypherRoutes {
 
     private final QueryReplies replies;
 
-    CypherRoutes(CypherUseCases cypher, Clock clock) {
+    private final OpenTransactions transactions;
+
+    CypherRoutes(CypherUseCases cypher, OpenTransactions transactions, Clock clock) {
+        this.transactions = transactions;
         this.cypher = cypher;
 
         this.replies = new QueryReplies(cypher, clock);
@@ -80,13 +86,14 @@ final class CypherRoutes {
                         query,
                         body.readOnly().orElse(false),
                         body.message(),
-                        call.key());
+                        call.key(),
+                        true);
         return replies.answer(call, request.graph(), form, wanted, body.waitForVectors());
     }
 
     private RunningQueries running(Call call) {
         return new RunningQueries(
-                cypher.running(call.principal()).stream().map(this::view).toList());
+                transactions.list(call.principal()).stream().map(this::view).toList());
     }
 
     private RunningQueries.RunningQuery view(RunningQuery query) {
@@ -95,7 +102,11 @@ final class CypherRoutes {
                 cypher.name(query.graph()),
                 query.cypher(),
                 ResponseFormats.time(query.since()),
-                query.changes());
+                query.changes(),
+                query.actor(),
+                query.idle().toMillis(),
+                query.locks(),
+                query.waitsFor());
     }
 
     private SlowQueries slow(Call call, SlowQueriesRequest request) {
@@ -145,6 +156,13 @@ final class CypherRoutes {
     }
 
     private Query.RunningQueries.RunningQuery cancel(Call call, OfQuery request) {
-        return view(cypher.cancel(call.principal(), request.id()));
+        return view(
+                transactions
+                        .cancel(call.principal(), request.id())
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.ENTITY_NOT_FOUND,
+                                        "No query with the id '%s' is running. It may have ended."
+                                                .formatted(request.id()))));
     }
 }

@@ -19,7 +19,8 @@ public final class WordNames {
     private static final Pattern PLAIN = Pattern.compile("[a-z][A-Za-z0-9_]{0,55}");
     private static final Pattern FOLDER = Pattern.compile("^.*[/\\\\]");
     private static final Pattern ENDING =
-            Pattern.compile("(?i)(\\.(csv|tsv|txt|dat|jsonl|ndjson|json|parquet|pq|graphml|gz))+$");
+            Pattern.compile(
+                    "(?i)(\\.(csv|tsv|txt|dat|jsonl|ndjson|json|parquet|pq|graphml|gz|zst))+$");
 
     /** The date or number of an export, as in {@code customers-2026-12-01}. */
     private static final Pattern NUMBERS =

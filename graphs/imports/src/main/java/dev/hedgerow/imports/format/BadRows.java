@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.format;
 
+import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.imports.InputFile.Dialect;
@@ -89,7 +90,7 @@ public final class BadRows {
         try (var text =
                 new LineNumberReader(
                         new InputStreamReader(
-                                FileFormat.bytes(path), FileFormat.encoding(path, dialect)))) {
+                                Compression.open(path), FileFormat.encoding(path, dialect)))) {
             for (Entry entry : entries) {
                 ImportResources.account().checkpoint();
                 long line = entry.row().place().line();

@@ -1,5 +1,6 @@
 package dev.hedgerow.imports.format;
 
+import dev.hedgerow.files.Compression;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.GraphMl;
@@ -10,7 +11,6 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ImportResources;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 
 /** The format of a file, by its name and its first bytes. */
 public enum FileFormat {
@@ -77,16 +76,14 @@ public enum FileFormat {
             return CSV;
         }
         if (OPEN_OBJECT.matcher(head).lookingAt()) {
-            throw ForeignFormats.document(path, head.contains("\"nodes\""));
+            throw ForeignFormats.document(path);
         }
         return head.startsWith("[") ? JSON_ARRAY : JSON_LINES;
     }
 
-    /** The name of a file in lower case, without {@code .gz}. */
-    static String name(Path path) {
-        return String.valueOf(path.getFileName())
-                .toLowerCase(Locale.ROOT)
-                .replaceFirst("\\.gz$", "");
+    /** The name of a file in lower case, without {@code .gz} or {@code .zst}. */
+    public static String name(Path path) {
+        return Compression.plainName(String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT));
     }
 
     /** Opens a file of this format. The caller closes the source. */
@@ -95,9 +92,9 @@ public enum FileFormat {
                 isPacked(path) ? OptionalLong.empty() : OptionalLong.of(path.toFile().length());
         return switch (this) {
             case PARQUET -> Parquet.open(path, ImportResources.account());
-            case JSON_LINES -> JsonObjects.of(bytes(path), path.toString(), size);
-            case JSON_ARRAY -> JsonObjects.ofArray(bytes(path), path.toString(), size);
-            case GRAPHML -> GraphMl.of(bytes(path), path.toString(), size);
+            case JSON_LINES -> JsonObjects.of(Compression.open(path), path.toString(), size);
+            case JSON_ARRAY -> JsonObjects.ofArray(Compression.open(path), path.toString(), size);
+            case GRAPHML -> GraphMl.of(Compression.open(path), path.toString(), size);
             case CSV -> {
                 var words = new HashSet<>(nulls);
                 // MySQL and PostgreSQL write \N for null, and no text has it
@@ -109,7 +106,7 @@ public enum FileFormat {
                 Charset encoding = encoding(path, dialect);
                 yield Csv.of(
                         layout,
-                        bytes(path),
+                        Compression.open(path),
                         size,
                         encoding,
                         dialect.header().filter(has -> !has).map(_ -> dialect.columns()));
@@ -177,29 +174,15 @@ public enum FileFormat {
     }
 
     private static boolean isPacked(Path path) {
-        return path.toString().toLowerCase(Locale.ROOT).endsWith(".gz");
+        return !name(path).equalsIgnoreCase(String.valueOf(path.getFileName()));
     }
 
-    private static String head(Path path) {
-        try (InputStream bytes = bytes(path)) {
+    /** The first bytes of a file's content, as ISO 8859-1. */
+    public static String head(Path path) {
+        try (InputStream bytes = Compression.open(path)) {
             return new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot read " + path);
-        }
-    }
-
-    static InputStream bytes(Path path) {
-        InputStream file = RowSource.bytes(path);
-        try {
-            return isPacked(path) ? new GZIPInputStream(file, 1 << 16) : file;
-        } catch (IOException e) {
-            try {
-                file.close();
-            } catch (IOException also) {
-                e.addSuppressed(also);
-            }
-            throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "Cannot read %s as a gzip file".formatted(path));
         }
     }
 }

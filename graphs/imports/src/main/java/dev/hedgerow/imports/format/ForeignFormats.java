@@ -14,12 +14,10 @@ import org.jspecify.annotations.Nullable;
  * valid CSV, so they would become a graph of their lines.
  */
 public final class ForeignFormats {
-    private static final String CONVERT = ": convert it to CSV or GraphML";
-    private static final String TABLES = ": write a CSV file for each type of node and edge";
-    private static final String UNPACK = ": unpack it; only .gz files are unpacked";
-    private static final String COMMENTS =
+    private static final String CONVERT = ": convert it to GraphML, GML or CSV";
+    private static final String UNPACK = ": unpack it; only gzip and Zstandard are read";
+    public static final String COMMENTS =
             "(?:\\s*+(?://|#|--)[^\\n]*+|\\s*+/\\*(?s:.*?)\\*/)*+\\s*+";
-    private static final String EDGE = "[0-9]++[ \\t]++[0-9]++[-+.eE0-9 \\t]*+\\r?(?:\\n|\\z)";
     private static final Pattern TABLE_NAME = Pattern.compile(".*\\.(csv|tsv|tab|psv)");
     private static final Pattern SEVERAL_COLUMNS = Pattern.compile("[^\\n]*[,;|\\t]|\\z");
 
@@ -46,11 +44,6 @@ public final class ForeignFormats {
                             "",
                             "PK\\x03\\x04|\\xd0\\xcf\\x11\\xe0",
                             "a spreadsheet or a ZIP archive: save each sheet as CSV, or unpack it"),
-                    new Signature(
-                            "",
-                            "\\x1f\\x8b",
-                            "compressed with gzip: give it a name that ends with .gz"),
-                    new Signature("", "\\x28\\xb5\\x2f\\xfd", "compressed with Zstandard" + UNPACK),
                     new Signature("", "BZh[1-9]1AY", "compressed with bzip2" + UNPACK),
                     new Signature("", "\\xfd7zXZ", "compressed with xz" + UNPACK),
                     new Signature("tar tgz", "(?s).{257}ustar[\\x00 ]", "a tar archive: unpack it"),
@@ -66,15 +59,6 @@ public final class ForeignFormats {
                             "an SQLite database: export its tables as CSV"),
                     new Signature("", "%PDF-", "a PDF document, not a table"),
                     new Signature(
-                            "",
-                            ":begin\\s",
-                            "a Cypher script of apoc.export.cypher: create a graph, and run grep -v '^:' FILE | hedgerow shell GRAPH"),
-                    new Signature(
-                            "cypher cql cyp",
-                            COMMENTS
-                                    + "(?i:(?:CREATE|MERGE|MATCH)\\s*\\(|CREATE CONSTRAINT\\s|UNWIND\\s+[\\[$])",
-                            "a Cypher script: create a graph, and run hedgerow shell GRAPH < FILE"),
-                    new Signature(
                             "sql",
                             COMMENTS
                                     + "(?i:CREATE TABLE|INSERT INTO)\\s+\\S+\\s*(?i:\\(|VALUES|NOT)|PGDMP",
@@ -87,26 +71,6 @@ public final class ForeignFormats {
                             "(?!)",
                             "YAML: convert it to JSON with one object for each row"),
                     new Signature(
-                            "",
-                            "\"?_id\"?,\"?_labels\\b|\"?_start\"?,\"?_end\"?,\"?_type\\b",
-                            "the CSV of apoc.export.csv: export it with bulkImport: true, or import the address of the database"),
-                    new Signature(
-                            "",
-                            "\\{\"type\": ?\"(?:node\", ?\"id\":[^,]*+, ?\"labels\": ?\\[[^]]*+](?:}|, ?\"properties\")|relationship\",[^\\n]*\"start\": ?\\{)",
-                            "the JSON of apoc.export.json: use apoc.export.graphml, or import the address of the database"),
-                    new Signature(
-                            "",
-                            "\\{\"type\": ?\"(?:entity\",[^\\n]*\"entityType\"|relation\",[^\\n]*\"relationType\")",
-                            "the file of the MCP memory server" + TABLES),
-                    new Signature(
-                            "",
-                            "(\\w++\\.id)\\|\\1\\b",
-                            "a file of LDBC SNB whose ends have the same name: name its columns differently"),
-                    new Signature(
-                            "gml",
-                            COMMENTS + "(?:(?:Creator|Version)\\b[^\\n]*+\\s*+)*+graph\\s*+\\[",
-                            "GML" + CONVERT),
-                    new Signature(
                             "dot gv",
                             COMMENTS + "(?:strict\\s++)?(?:di)?graph\\b[^\\n,{]*+\\s*+\\{",
                             "Graphviz DOT" + CONVERT),
@@ -115,27 +79,15 @@ public final class ForeignFormats {
                             "(?:%[^\\n]*+\\s*+)*+(?i:\\*(?:Vertices|Network)\\s)",
                             "a Pajek network" + CONVERT),
                     new Signature(
-                            "nt nq",
-                            COMMENTS + "(?:<[a-z]++:[^>\\s]*+>|_:\\w++)\\s++<[a-z]++:",
-                            "RDF as N-Triples or N-Quads" + TABLES),
-                    new Signature(
                             "ttl",
                             COMMENTS + "(?i:@?prefix\\s++\\S*+|@?base)\\s++<",
-                            "RDF as Turtle" + TABLES),
+                            "RDF as Turtle: convert it to N-Triples"),
                     new Signature("gdf", "nodedef>", "Gephi's GDF" + CONVERT),
                     new Signature(
                             "cyjs",
                             "\\{\\s*+\"elements\":\\s*+\\{\\s*+\"(?:nodes|edges)\"",
                             "the JSON of Cytoscape" + CONVERT),
-                    new Signature("", "%%MatrixMarket", "a Matrix Market file" + CONVERT),
-                    new Signature(
-                            "",
-                            "(?:[#%](?=[ \\r#%\\n])[^\\n]*+\\n)(?:[#%][^\\n]*+\\n)*+" + EDGE,
-                            "an edge list with comments, as SNAP has them" + TABLES),
-                    new Signature(
-                            "edgelist",
-                            "(?:[0-9]++ ++[0-9]++[-+.eE0-9 ]*+\\r?(?:\\n|\\z)){2}",
-                            "an edge list without a header" + TABLES));
+                    new Signature("", "%%MatrixMarket", "a Matrix Market file" + CONVERT));
 
     private ForeignFormats() {}
 
@@ -146,8 +98,7 @@ public final class ForeignFormats {
     static void reject(Path path, String name, String head) {
         if (Files.exists(path.resolveSibling("copy.cypher"))
                 && Files.exists(path.resolveSibling("schema.cypher"))) {
-            throw unsupported(
-                    path, "a part of Kuzu's EXPORT DATABASE" + TABLES + ", in another directory");
+            throw unsupported(path, "a part of Kuzu's EXPORT DATABASE: import its whole directory");
         }
         boolean isTable = TABLE_NAME.matcher(name).matches();
         for (Signature each : SIGNATURES) {
@@ -195,22 +146,17 @@ public final class ForeignFormats {
                         each instanceof List<?> list
                                 && !list.isEmpty()
                                 && list.getFirst() instanceof Map)) {
-            throw document(
-                    path,
-                    only.containsKey("nodes")
-                            && (only.containsKey("edges") || only.containsKey("links")));
+            throw document(path);
         }
     }
 
-    static HedgerowException document(Path path, boolean isNodeLink) {
+    static HedgerowException document(Path path) {
         return unsupported(
                 path,
-                "one JSON document%s: write each of its arrays of rows to a file, for example with jq .nodes"
-                        .formatted(
-                                isNodeLink ? " in the node-link format of NetworkX and D3" : ""));
+                "one JSON document: write each of its arrays of rows to a file, for example with jq .rows");
     }
 
-    static HedgerowException unsupported(Path path, String what) {
+    public static HedgerowException unsupported(Path path, String what) {
         return HedgerowException.of(Failure.ROWS_INVALID, "%s is %s".formatted(path, what));
     }
 }

@@ -70,6 +70,7 @@ final class Connection extends ByteToMessageDecoder implements Link {
         var driver =
                 new Session.Client.Driver(
                         () -> minor,
+                        () -> channel.hasAttr(WebSocketUpgrade.IS_WEB),
                         Members.address(local.getAddress().getHostAddress(), local.getPort()));
         var _ =
                 context.environment()

@@ -117,7 +117,7 @@ public final class NettyServer {
         open.add(connection);
         settings.tls()
                 .ifPresent(tls -> channel.pipeline().addLast(new SslHandler(engine(tls.get()))));
-        channel.pipeline().addLast(connection);
+        channel.pipeline().addLast(new WebSocketUpgrade(settings.origins())).addLast(connection);
         connection.start();
     }
 

@@ -119,7 +119,9 @@ final class LocalTransaction implements OpenTransaction {
                                 .filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0)
                                 .orElse(TIMEOUT_MAX));
         this.transaction =
-                context.core().cypher().begin(start.principal(), database, start.settings());
+                context.core()
+                        .cypher()
+                        .begin(start.principal(), login.user(), database, start.settings());
     }
 
     @Override
@@ -132,11 +134,32 @@ final class LocalTransaction implements OpenTransaction {
                 return request;
             }
         } while (!end.passed(clock) && transaction.ended().isEmpty());
-        throw new Expired(transaction.ended().orElseGet(Session::timedOut));
+        throw new Expired(transaction.ended().orElseGet(this::timedOut));
     }
 
     @Override
     public Link.State handle(Request request) {
+        try {
+            return answer(request);
+        } catch (HedgerowException e) {
+            throw e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e;
+        }
+    }
+
+    private boolean isLate() {
+        return start.timeout().isPresent() && deadline.passed(clock);
+    }
+
+    private HedgerowException timedOut() {
+        return isLate()
+                ? HedgerowException.of(
+                        Failure.DEADLINE_EXCEEDED,
+                        "The transaction was rolled back, because it has reached the timeout that its client has set.",
+                        Map.of("detail", "TransactionTimedOutClientConfiguration"))
+                : Session.timedOut();
+    }
+
+    private Link.State answer(Request request) {
         switch (request.kind()) {
             case BEGIN -> wire.success(Map.of());
             case RUN -> run(request);
@@ -174,7 +197,7 @@ final class LocalTransaction implements OpenTransaction {
 
     private Duration left() {
         if (deadline.passed(clock)) {
-            throw Session.timedOut();
+            throw timedOut();
         }
         return deadline.left(clock);
     }

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Who has logged on, and what the client has asked for in its {@code HELLO}.
@@ -15,14 +16,20 @@ import java.util.Set;
  */
 public record Login(String user, String token, boolean hidesWarnings) {
     /**
-     * @throws HedgerowException UNAUTHENTICATED unless the scheme is basic or bearer
+     * @param anonymous gives the token of a client without a password, if there may be one
+     * @throws HedgerowException UNAUTHENTICATED without a token
      */
-    static Login of(Options authentication, boolean hidesWarnings) {
+    static Login of(
+            Options authentication, Optional<Supplier<String>> anonymous, boolean hidesWarnings) {
         Optional<String> token =
                 authentication
                         .string("scheme")
                         .filter(Set.of("basic", "bearer")::contains)
-                        .flatMap(_ -> authentication.string("credentials"));
+                        .flatMap(_ -> authentication.string("credentials"))
+                        .or(() ->
+                                anonymous
+                                        .filter(_ -> authentication.string("credentials").isEmpty())
+                                        .map(Supplier::get));
         return new Login(
                 authentication.string("principal").orElse(""),
                 token.orElseThrow(() ->

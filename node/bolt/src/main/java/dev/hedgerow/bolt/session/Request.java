@@ -1,7 +1,13 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.bolt.packstream.PackStreamWriter;
 import dev.hedgerow.bolt.packstream.Structure;
+import dev.hedgerow.cypher.Cypher;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +58,30 @@ record Request(Kind kind, List<@Nullable Object> fields, byte[] encoded, long by
     /** The last field, which has the options of every request that has any. */
     Options options() {
         return Options.of(fields.getLast(), "the options of " + kind);
+    }
+
+    /** The database that a {@code RUN} names with {@code USE}. */
+    Optional<String> used() {
+        return kind == Kind.RUN && fields.getFirst() instanceof String text
+                ? Cypher.database(text)
+                : Optional.empty();
+    }
+
+    /** This {@code BEGIN} for another database. */
+    Request on(String database) {
+        var changed = new HashMap<>(options().entries());
+        changed.put("db", database);
+        var chunks = new ByteArrayOutputStream();
+        var writer = new PackStreamWriter(chunks::writeBytes);
+        writer.message(kind.tag, changed);
+        writer.flush();
+        var message = new ByteArrayOutputStream();
+        for (var in = ByteBuffer.wrap(chunks.toByteArray()); in.hasRemaining(); ) {
+            var chunk = new byte[Short.toUnsignedInt(in.getShort())];
+            in.get(chunk);
+            message.writeBytes(chunk);
+        }
+        return new Request(kind, List.of(changed), message.toByteArray(), 0);
     }
 
     /** Without the fields, which can have a secret. */

@@ -22,8 +22,10 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,10 @@ public final class Session implements Runnable {
     private @Nullable Login login;
     private Deadline logon;
     private @Nullable OpenTransaction transaction;
+
+    /** The {@code BEGIN} of a transaction that has had no statement. */
+    private @Nullable Request opening;
+
     private boolean isAutoCommit;
     private boolean hasFailed;
 
@@ -76,9 +82,11 @@ public final class Session implements Runnable {
          * A driver.
          *
          * @param minor the version of Bolt 5, which is known before the first request
+         * @param isWebPage whether it has come over WebSocket, which is known by then too
          * @param address of this node on the connection, {@code HOST:PORT}
          */
-        record Driver(IntSupplier minor, String address) implements Client {}
+        record Driver(IntSupplier minor, BooleanSupplier isWebPage, String address)
+                implements Client {}
 
         /** A member that forwards one transaction of its client. */
         record Member(Login login, boolean isOfOtherCell) implements Client {}
@@ -209,7 +217,8 @@ public final class Session implements Runnable {
         } else if (pending != null) {
             throw pending;
         } else if (transaction != null) {
-            proceed(transaction, request);
+            follow(request, user);
+            proceed(Objects.requireNonNull(transaction), request);
         } else {
             whenReady(request, user);
         }
@@ -224,7 +233,13 @@ public final class Session implements Runnable {
         }
         Options first = hello == null ? request.options() : hello;
         if (hello != null || driver.minor().getAsInt() == 0) {
-            logOn(Login.of(request.options(), Login.hidesWarnings(first, false)));
+            logOn(
+                    Login.of(
+                            request.options(),
+                            context.settings()
+                                    .anonymous()
+                                    .filter(_ -> !driver.isWebPage().getAsBoolean()),
+                            Login.hidesWarnings(first, false)));
         }
         wire.success(
                 hello != null
@@ -277,17 +292,20 @@ public final class Session implements Runnable {
         }
     }
 
-    private CypherUseCases.Location locate(Principal principal, Login user, Options options) {
+    private CypherUseCases.Location locate(Principal principal, Login user, Request request) {
+        Options options = request.options();
         if (options.string("imp_user").isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "Impersonation is not supported. Log on with the token of that user.");
         }
-        return context.core().cypher().locate(principal, user.user(), options.string("db"));
+        return context.core()
+                .cypher()
+                .locate(principal, user.user(), request.used().or(() -> options.string("db")));
     }
 
     private Map<String, Object> route(Request request, Login user) {
-        CypherUseCases.Location database = locate(principal(user), user, request.options());
+        CypherUseCases.Location database = locate(principal(user), user, request);
         Members.Table table =
                 context.members()
                         .map(members -> members.table(database.id()))
@@ -337,7 +355,7 @@ public final class Session implements Runnable {
         account.beginTransaction();
         isAutoCommit = request.kind() == Request.Kind.RUN;
         OpenTransaction opened =
-                switch (locate(principal, user, options)) {
+                switch (locate(principal, user, request)) {
                     case Database database -> inCell(principal, user, options, database);
                     case CypherUseCases.Elsewhere other ->
                             through(
@@ -349,6 +367,7 @@ public final class Session implements Runnable {
                                     mayWrite(principal, options));
                 };
         transaction = opened;
+        opening = isAutoCommit ? null : request;
         enter(opened.handle(request));
     }
 
@@ -403,6 +422,24 @@ public final class Session implements Runnable {
                 Optional.ofNullable(metadata.entries().get("message")).map(String::valueOf),
                 Bookmarks.newest(options.strings("bookmarks").orElse(List.of()), database),
                 inbox.cancellation());
+    }
+
+    /** Takes a transaction to the database that its first statement names with {@code USE}. */
+    private void follow(Request request, Login user) {
+        Request first = opening;
+        opening = null;
+        Optional<String> used = first == null ? Optional.empty() : request.used();
+        if (first != null && used.isPresent() && !used.equals(first.options().string("db"))) {
+            endTransaction();
+            wire.silently(() -> begin(first.on(used.get()), user));
+            if (transaction == null) {
+                hasFailed = false;
+                throw HedgerowException.of(
+                        Failure.UNAVAILABLE,
+                        "The member of '%.100s' did not begin the transaction. Try again."
+                                .formatted(used.get()));
+            }
+        }
     }
 
     private void proceed(OpenTransaction open, Request request) {

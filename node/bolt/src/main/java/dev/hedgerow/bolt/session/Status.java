@@ -19,6 +19,7 @@ final class Status {
                     Map.entry("ProtocolViolation", INVALID),
                     Map.entry("InvalidFormat", INVALID_FORMAT),
                     named("ClientError.Transaction.InvalidBookmark"),
+                    named("ClientError.Transaction.TransactionTimedOutClientConfiguration"),
                     named("ClientError.Transaction.ForbiddenDueToTransactionType"),
                     named("ClientError.Database.ExistingDatabaseFound"),
                     named("ClientError.Procedure.ProcedureNotFound"),

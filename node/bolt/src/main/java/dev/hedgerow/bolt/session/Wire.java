@@ -30,6 +30,7 @@ final class Wire {
     private final Context context;
     private final Clock clock;
     private final PackStreamWriter out = new PackStreamWriter(this::send);
+    private boolean isSilent;
     private long requests;
     private String kind = "";
     private long begun;
@@ -163,7 +164,20 @@ final class Wire {
         out.message(RECORD, row);
     }
 
+    /** Answers a request that the client has not sent. */
+    void silently(Runnable work) {
+        isSilent = true;
+        try {
+            work.run();
+        } finally {
+            isSilent = false;
+        }
+    }
+
     void success(Map<String, ?> metadata) {
+        if (isSilent) {
+            return;
+        }
         out.message(SUCCESS, metadata);
         answered("");
     }
@@ -186,8 +200,10 @@ final class Wire {
 
     /** Sends chunks that another member has encoded. */
     void relay(byte[] chunks) {
-        out.flush();
-        send(chunks);
+        if (!isSilent) {
+            out.flush();
+            send(chunks);
+        }
     }
 
     void flush() {

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -184,7 +185,7 @@ public final class ConfigurationReader {
         boolean insecure = word(NodeOption.INSECURE, List.of("true", "false")).equals("true");
         Optional<TlsOptions> tls = tls();
         checkBind(bind, insecure || tls.isPresent());
-        var listening = new ListenAddress(bind, port, dynamodb(bind), bolt(), tls);
+        var listening = new ListenAddress(bind, port, dynamodb(bind), bolt(bind), tls);
         var logs =
                 new NodeConfiguration.LogOptions(
                         word(NodeOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
@@ -362,13 +363,37 @@ public final class ConfigurationReader {
         }
     }
 
-    private Optional<NodeConfiguration.Bolt> bolt() {
-        return value(NodeOption.BOLT_PORT).text().equals("off")
+    private Optional<NodeConfiguration.Bolt> bolt(String bind) {
+        boolean isOff = value(NodeOption.BOLT_PORT).text().equals("off");
+        boolean isAnonymous =
+                word(NodeOption.BOLT_ANONYMOUS, List.of("true", "false")).equals("true");
+        List<String> origins = list(NodeOption.BOLT_ORIGINS);
+        if (!origins.stream().allMatch(each -> each.matches("[a-z]+://[-a-z0-9.\\[\\]:]+"))) {
+            reject(
+                    NodeOption.BOLT_ORIGINS,
+                    "is not a list of origins",
+                    "write each as the browser does, such as http://localhost:8080, without a path");
+        }
+        if (isAnonymous && !isLoopback(bind)) {
+            reject(
+                    NodeOption.BOLT_ANONYMOUS,
+                    "would give all rights to everybody who reaches " + bind,
+                    "leave it out, or bind 127.0.0.1");
+        }
+        if (isOff && (isAnonymous || !origins.isEmpty())) {
+            reject(
+                    NodeOption.BOLT_PORT,
+                    "is off, and other settings of Bolt are given",
+                    "leave them out");
+        }
+        return isOff
                 ? Optional.empty()
                 : Optional.of(
                         new NodeConfiguration.Bolt(
                                 number(NodeOption.BOLT_PORT, 0, 65_535),
-                                given(NodeOption.BOLT_PORT).isPresent()));
+                                given(NodeOption.BOLT_PORT).isPresent(),
+                                Set.copyOf(origins),
+                                isAnonymous));
     }
 
     private Optional<DynamoDb> dynamodb(String bind) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The configuration of a node.
@@ -142,8 +143,10 @@ public record NodeConfiguration(
      *
      * @param port 0 to 65,535; 0 selects a free one
      * @param isRequired whether it was asked for, so that the node does not start if it is taken
+     * @param origins of the web pages that may connect
+     * @param isAnonymous whether other clients need no password
      */
-    public record Bolt(int port, boolean isRequired) {}
+    public record Bolt(int port, boolean isRequired, Set<String> origins, boolean isAnonymous) {}
 
     /**
      * The certificate for clients.

@@ -29,6 +29,16 @@ public enum NodeOption {
             "0 to 65535, or off",
             "The port of Bolt, the protocol of Neo4j's drivers, at the same address. With 0 the node chooses a free port and prints it. "
                     + "If this setting is not given and the port is taken, the node says so and runs without Bolt."),
+    BOLT_ORIGINS(
+            "bolt-origins",
+            "none",
+            "origins, with commas",
+            "The web pages that may use Bolt over WebSocket, such as `https://browser.neo4j.io` or `http://localhost:8080`. They need a token like every client."),
+    BOLT_ANONYMOUS(
+            "bolt-anonymous",
+            "false",
+            "true or false",
+            "Whether a Bolt client without a password gets the rights of the file `token`. It needs a loopback address, and never holds for a web page."),
     DYNAMODB_PORT(
             "dynamodb-port",
             "off",

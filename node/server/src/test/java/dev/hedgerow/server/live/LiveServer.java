@@ -351,12 +351,18 @@ final class LiveServer implements AutoCloseable {
 
     /** Opens the Bolt port, and returns it. */
     int openBolt(BoltLimits limits) {
+        return openBolt(limits, false);
+    }
+
+    int openBolt(BoltLimits limits, boolean isAnonymous) {
         var settings =
                 new BoltServer.Settings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         tls.map(Function.identity()),
                         limits,
-                        "1");
+                        "1",
+                        Set.of("https://allowed.example"),
+                        Optional.<Supplier<String>>of(this::token).filter(_ -> isAnonymous));
         bolt =
                 Optional.of(
                         BoltEndpoint.open(

@@ -52,9 +52,10 @@ class ConfigurationTest {
 
     @Test
     void boltPortIsRequiredOnlyIfItIsGiven() {
-        assertThat(read().listening().bolt()).contains(new NodeConfiguration.Bolt(7687, false));
+        assertThat(read().listening().bolt())
+                .contains(new NodeConfiguration.Bolt(7687, false, Set.of(), false));
         assertThat(read("--bolt-port", "7687").listening().bolt())
-                .contains(new NodeConfiguration.Bolt(7687, true));
+                .contains(new NodeConfiguration.Bolt(7687, true, Set.of(), false));
         assertThat(read("--bolt-port", "off").listening().bolt()).isEmpty();
     }
 

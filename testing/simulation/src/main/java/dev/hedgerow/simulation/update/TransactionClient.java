@@ -1,6 +1,7 @@
 package dev.hedgerow.simulation.update;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
@@ -94,7 +95,8 @@ final class TransactionClient {
                             GraphTransaction.Kind.EXPLICIT,
                             run.isSerializable,
                             "",
-                            new Cancellation());
+                            new Cancellation(),
+                            Dbms.NONE);
             try (GraphTransaction transaction =
                     session.queries().begin(session.graph(), ViewAddress.MAIN, options)) {
                 play(transaction, run, number);

@@ -1,11 +1,12 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.function.Adjacency;
-import dev.hedgerow.cypher.function.ApocTypes;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.PropertyCensus;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,13 +1,15 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.Rules;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueIds;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -33,45 +35,11 @@ final class RuleProcedures {
                         RuleProcedures::distinct));
     }
 
-    /** The rules of the version on which the query runs, by name. */
-    static List<SchemaRule> rules(Call call) {
-        return call.graph().vocabulary().rules().stream()
-                .sorted(Comparator.comparing(SchemaRule::name))
-                .toList();
-    }
-
-    /** The rules of one label or relationship type. */
-    static Stream<SchemaRule> rules(Call call, boolean isOfNodes, String label) {
-        return call.graph().vocabulary().rules().stream()
-                .filter(each -> each.isOfNodes() == isOfNodes && each.labels().contains(label));
-    }
-
-    /** The type of the index that a rule is or owns; empty if there is none. */
-    static String indexType(SchemaRule rule) {
-        return switch (rule.kind()) {
-            case RANGE_INDEX, UNIQUENESS, KEY -> "RANGE";
-            case TEXT_INDEX -> "TEXT";
-            case POINT_INDEX -> "POINT";
-            case FULLTEXT_INDEX -> "FULLTEXT";
-            case VECTOR_INDEX -> "VECTOR";
-            case EXISTENCE, PROPERTY_TYPE -> "";
-        };
-    }
-
-    static String constraintType(SchemaRule rule) {
-        String entity = rule.isOfNodes() ? "NODE_" : "RELATIONSHIP_";
-        return switch (rule.kind()) {
-            case UNIQUENESS -> rule.isOfNodes() ? "UNIQUENESS" : entity + "UNIQUENESS";
-            case EXISTENCE -> entity + "PROPERTY_EXISTENCE";
-            default -> entity + rule.kind();
-        };
-    }
-
     private static List<SchemaRule> chosen(
             Call call, boolean isOfNodes, String include, String exclude) {
         Predicate<String> isChosen =
                 MetaProcedures.filter(call.options(0, include, exclude), include, exclude);
-        return rules(call).stream()
+        return Rules.of(call).stream()
                 .filter(each -> each.isOfNodes() == isOfNodes && isChosen.test(each.label()))
                 .toList();
     }
@@ -82,21 +50,21 @@ final class RuleProcedures {
 
     private static void nodes(Call call) {
         for (SchemaRule rule : chosen(call, true, "labels", "excludeLabels")) {
-            String statement = ShowProcedures.statement(rule);
+            String statement = Rules.statement(rule);
             if (!rule.kind().isIndex()) {
                 call.emit(
                         title(rule),
                         rule.label(),
                         rule.properties(),
                         "",
-                        constraintType(rule),
+                        Rules.constraintType(rule),
                         "NO FAILURE",
                         0.0,
                         0L,
                         0.0,
                         statement);
             }
-            if (!indexType(rule).isEmpty()) {
+            if (!Rules.indexType(rule).isEmpty()) {
                 var memory = new Reservation(call.budget());
                 var values = new ValueIds(memory);
                 boolean isUnique = !rule.kind().isIndex() || rule.kind().isSearch();
@@ -110,7 +78,7 @@ final class RuleProcedures {
                         rule.label(),
                         rule.properties(),
                         "ONLINE",
-                        indexType(rule),
+                        Rules.indexType(rule),
                         "NO FAILURE",
                         100.0,
                         size,
@@ -142,14 +110,19 @@ final class RuleProcedures {
         for (SchemaRule rule : chosen(call, false, "relationships", "excludeRelationships")) {
             if (!rule.kind().isIndex()) {
                 call.emit(
-                        ShowProcedures.statement(rule),
-                        constraintType(rule),
+                        Rules.statement(rule),
+                        Rules.constraintType(rule),
                         rule.properties(),
                         "",
                         rule.label());
             }
-            if (!indexType(rule).isEmpty()) {
-                call.emit(title(rule), indexType(rule), rule.properties(), "ONLINE", rule.label());
+            if (!Rules.indexType(rule).isEmpty()) {
+                call.emit(
+                        title(rule),
+                        Rules.indexType(rule),
+                        rule.properties(),
+                        "ONLINE",
+                        rule.label());
             }
         }
     }
@@ -159,9 +132,9 @@ final class RuleProcedures {
         var memory = new Reservation(call.budget());
         var seen = new ValueIds(memory);
         var values = new ListValue();
-        rules(call, true, call.get(String.class, 0))
+        Rules.of(call, true, call.get(String.class, 0))
                 .filter(each ->
-                        !indexType(each).isEmpty()
+                        !Rules.indexType(each).isEmpty()
                                 && !each.kind().isSearch()
                                 && each.properties().contains(key))
                 .flatMap(rule ->

@@ -1,10 +1,14 @@
-package dev.hedgerow.cypher.function;
+package dev.hedgerow.cypher.apoc;
 
-import static dev.hedgerow.cypher.function.ApocListFunctions.elements;
+import static dev.hedgerow.cypher.apoc.ApocListFunctions.elements;
 import static dev.hedgerow.cypher.function.Arguments.integer;
 import static dev.hedgerow.cypher.function.Arguments.optional;
 
 import dev.hedgerow.cypher.ast.BinaryOperator;
+import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.ListFunctions;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.NumberOperations;
 import java.util.Collections;

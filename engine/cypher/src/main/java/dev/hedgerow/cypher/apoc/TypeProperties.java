@@ -1,12 +1,13 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
-import static dev.hedgerow.cypher.procedure.MetaProcedures.MAX_RELS;
-import static dev.hedgerow.cypher.procedure.MetaProcedures.SAMPLE;
+import static dev.hedgerow.cypher.apoc.MetaProcedures.MAX_RELS;
+import static dev.hedgerow.cypher.apoc.MetaProcedures.SAMPLE;
 
 import dev.hedgerow.cypher.GraphData;
+import dev.hedgerow.cypher.apoc.MetaProcedures.Declared;
 import dev.hedgerow.cypher.ast.Keywords;
-import dev.hedgerow.cypher.function.ApocTypes;
-import dev.hedgerow.cypher.procedure.MetaProcedures.Declared;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.PropertyCensus;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

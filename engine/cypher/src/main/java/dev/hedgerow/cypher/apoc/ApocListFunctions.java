@@ -1,4 +1,4 @@
-package dev.hedgerow.cypher.function;
+package dev.hedgerow.cypher.apoc;
 
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.optional;
@@ -6,6 +6,10 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
+import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.ListFunctions;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.GroupKey;

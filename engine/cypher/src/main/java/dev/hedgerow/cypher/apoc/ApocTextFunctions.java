@@ -1,13 +1,19 @@
-package dev.hedgerow.cypher.function;
+package dev.hedgerow.cypher.apoc;
 
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.optional;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
-import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.TextFunctions;
+import dev.hedgerow.cypher.function.UnicodeConversions;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
+import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 
 /** The functions {@code apoc.text}, after APOC's reference. */
@@ -59,27 +65,41 @@ final class ApocTextFunctions {
     }
 
     private static void registerOthers(FunctionLibrary.Registry registry) {
-        for (String name : List.of("distance", "levenshteinDistance")) {
-            registry.add(
-                    "apoc.text." + name + "(a: STRING, b: STRING): INTEGER",
-                    "The Levenshtein distance.",
-                    (c, a) -> distance(text(NAME, a[0]), text(NAME, a[1]), c.budget()));
-        }
         registry.add(
-                "apoc.text.levenshteinSimilarity(a: STRING, b: STRING): FLOAT",
-                "1 minus the distance divided by the greater length.",
-                (c, a) -> {
-                    long longer =
-                            Math.max(
-                                    1,
-                                    Math.max(text(NAME, a[0]).length(), text(NAME, a[1]).length()));
-                    return (longer - distance(text(NAME, a[0]), text(NAME, a[1]), c.budget()))
-                            / (double) longer;
-                });
+                "apoc.text.clean(input: STRING): STRING",
+                "Only letters and digits, in lower case and without accents; `ü` becomes `ue`.",
+                (c, a) -> clean(text(NAME, a[0]), c));
+        registry.add(
+                "apoc.text.slug(input: STRING, delimiter?: STRING): STRING",
+                "With a delimiter, by default `-`, for each run of other characters than letters, digits and `_`.",
+                (c, a) ->
+                        c.patterns()
+                                .replace(
+                                        text(NAME, a[0]).strip(),
+                                        "[^\\p{L}0-9_]+",
+                                        Matcher.quoteReplacement(
+                                                optional(String.class, NAME, a, 1, "-"))));
+        registry.add(
+                "apoc.text.split(input: STRING, pattern: STRING, limit?: INTEGER): LIST",
+                "The parts between the matches, as Java's `String.split` gives them.",
+                StringParts::split);
         registry.add(
                 "apoc.create.uuid(): STRING",
                 "Like `randomUUID`.",
                 (c, _) -> TextFunctions.uuid(c.random().nextLong(), c.random().nextLong()));
+    }
+
+    private static String clean(String input, CallContext context) {
+        String lower = Keywords.lower(input);
+        context.budget().admit(8L * lower.length());
+        String spelled =
+                lower.replace("ä", "ae").replace("ö", "oe").replace("ü", "ue").replace("ß", "ss");
+        return context.patterns()
+                .replace(
+                        UnicodeConversions.normalized(
+                                spelled, Normalizer.Form.NFD, context.budget()),
+                        "[^\\p{L}\\p{N}]+",
+                        "");
     }
 
     private static String withFirst(String text, IntUnaryOperator mapping) {
@@ -99,21 +119,5 @@ final class ApocTextFunctions {
         }
         context.budget().admit(2L * missing);
         return Character.toString(padding.codePointAt(0)).repeat(missing);
-    }
-
-    /** Wagner and Fischer (JACM 1974), with one row. */
-    private static long distance(String from, String to, Budget budget) {
-        budget.admit(4L * to.length());
-        int[] row = IntStream.rangeClosed(0, to.length()).toArray();
-        for (int i = 0; i < from.length(); i++) {
-            budget.step(1 + (to.length() >>> 2));
-            int diagonal = row[0]++;
-            for (int j = 1; j < row.length; j++) {
-                int replaced = diagonal + (from.charAt(i) == to.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[to.length()];
     }
 }

@@ -1,4 +1,4 @@
-package dev.hedgerow.cypher.function;
+package dev.hedgerow.cypher.apoc;
 
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.map;
@@ -8,12 +8,16 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.ValueTypes;
+import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.value.MapValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** APOC's names of types, and its functions that inspect values and nodes. */
-public final class ApocTypes {
+final class ApocTypes {
     private static final String NAME = "apoc.meta.cypher";
 
     private ApocTypes() {}
@@ -39,6 +43,22 @@ public final class ApocTypes {
                     }
                     return types;
                 });
+        registry.add(
+                "apoc.node.relationship.types(node: NODE, filter?: STRING): LIST",
+                "The types of its relationships, in ascending order.",
+                (c, a) ->
+                        a[0] == null
+                                ? null
+                                : Adjacency.parse(
+                                                optional(String.class, NAME, a, 1, ""),
+                                                Direction.BOTH,
+                                                c)
+                                        .of(Arguments.require(NodeValue.class, "apoc.node", a[0]))
+                                        .stream()
+                                        .map(hop -> hop.relationship().type())
+                                        .distinct()
+                                        .sorted()
+                                        .toList());
         registry.add(
                 "apoc.node.degree(node: NODE, filter?: STRING): INTEGER",
                 "The number of relationships; a filter is like `KNOWS>` or `<LIKES`.",

@@ -1,6 +1,6 @@
-package dev.hedgerow.cypher.function;
+package dev.hedgerow.cypher.apoc;
 
-import static dev.hedgerow.cypher.function.ApocListFunctions.elements;
+import static dev.hedgerow.cypher.apoc.ApocListFunctions.elements;
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.map;
 import static dev.hedgerow.cypher.function.Arguments.optional;
@@ -9,6 +9,10 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.ListFunctions;
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;

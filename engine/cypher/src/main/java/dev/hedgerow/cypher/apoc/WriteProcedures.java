@@ -1,12 +1,13 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.GraphData;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueRange;
-import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.update.PropertyMaps;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.MapValue;
@@ -23,7 +24,6 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The procedures that create, merge and change single entities. They write as the clauses do. */
@@ -103,17 +103,6 @@ final class WriteProcedures {
                             "Removes properties.",
                             call -> zipped(call, Collections.nCopies(call.list(1).size(), null))));
         }
-        String vector = "Sets a property to a list of finite numbers, rounded to single precision.";
-        all.add(
-                Procedure.writing(
-                        "db.create.setNodeVectorProperty(node: NODE, key: STRING, vector: ANY)",
-                        vector,
-                        call -> setVector(call, call.node(0))));
-        all.add(
-                Procedure.writing(
-                        "db.create.setRelationshipVectorProperty(relationship: RELATIONSHIP, key: STRING, vector: ANY)",
-                        vector,
-                        call -> setVector(call, call.get(RelationshipValue.class, 0))));
         return all;
     }
 
@@ -234,24 +223,6 @@ final class WriteProcedures {
             map.put(Names.one(keys.get(i)), values.get(i), call.budget());
         }
         return map;
-    }
-
-    private static void setVector(Call call, Object entity) {
-        List<?> given =
-                call.value(2) instanceof VectorValue vector
-                        ? IntStream.range(0, vector.dimensions()).mapToObj(vector::get).toList()
-                        : call.get(List.class, 2);
-        call.budget().admit(32L * given.size());
-        List<Double> rounded =
-                given.stream()
-                        .map(each -> (double) call.typed(Number.class, "vector", each).floatValue())
-                        .toList();
-        if (rounded.isEmpty() || !rounded.stream().allMatch(Double::isFinite)) {
-            throw call.failure(
-                    "A vector has at least one number, and all are finite in single precision.");
-        }
-        PropertyMaps.set(
-                call.execution(), entity, Map.of(Names.one(call.value(1)), rounded), false);
     }
 
     private static void mergeNode(Call call) {

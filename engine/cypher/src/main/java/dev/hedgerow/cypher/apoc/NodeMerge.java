@@ -1,4 +1,4 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.NodeValue;
@@ -6,6 +6,8 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.execution.CountedWriter;
 import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.update.PropertyMaps;
 import dev.hedgerow.cypher.value.Properties;
 import java.util.Comparator;
@@ -20,14 +22,31 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code apoc.refactor.mergeNodes}: moves labels, properties and relationships to the first of some
- * nodes, and deletes the others.
+ * nodes, and deletes the others. {@code mergeRelationships} does so for parallel relationships.
  */
 final class NodeMerge {
-    static final Procedure PROCEDURE =
+    static final Procedure NODES =
             Procedure.writing(
                     "apoc.refactor.mergeNodes(nodes: LIST, config?: MAP) YIELD node: NODE",
                     "Merges nodes into the first. `properties` is `overwrite`, `discard`, `combine`, or a map of these by name or regular expression. Other options: `mergeRels`, `produceSelfRel`, `preserveExistingSelfRels`, `singleElementAsArray`.",
-                    call -> new NodeMerge(call).run());
+                    call ->
+                            new NodeMerge(
+                                            call.options(
+                                                    1,
+                                                    "properties",
+                                                    "mergeRels",
+                                                    "produceSelfRel",
+                                                    "preserveExistingSelfRels",
+                                                    "singleElementAsArray"))
+                                    .run());
+
+    static final Procedure RELATIONSHIPS =
+            Procedure.writing(
+                    "apoc.refactor.mergeRelationships(rels: LIST, config?: MAP) YIELD rel: RELATIONSHIP",
+                    "Merges relationships with the same ends into the first. Options: `properties`, by default `combine`, and `singleElementAsArray`.",
+                    call ->
+                            new NodeMerge(call.options(1, "properties", "singleElementAsArray"))
+                                    .mergeRelationships());
 
     private static final String OVERWRITE = "overwrite";
     private static final String COMBINE = "combine";
@@ -36,16 +55,9 @@ final class NodeMerge {
     private final Call.Options options;
     private final CountedWriter writer;
 
-    private NodeMerge(Call call) {
-        this.call = call;
-        this.options =
-                call.options(
-                        1,
-                        "properties",
-                        "mergeRels",
-                        "produceSelfRel",
-                        "preserveExistingSelfRels",
-                        "singleElementAsArray");
+    private NodeMerge(Call.Options options) {
+        this.call = options.call();
+        this.options = options;
         this.writer = call.execution().writer();
     }
 
@@ -107,12 +119,31 @@ final class NodeMerge {
             RelationshipValue newer =
                     kept.putIfAbsent(List.of(each.type(), each.source(), each.target()), each);
             if (newer != null) {
-                Map<String, @Nullable Object> properties =
-                        merged(newer.properties(), each.properties(), COMBINE);
-                writer.deleteRelationship(each.number());
-                PropertyMaps.set(call.execution(), newer, properties, false);
+                absorb(newer, each);
             }
         }
+    }
+
+    private void absorb(RelationshipValue kept, RelationshipValue other) {
+        Map<String, @Nullable Object> properties =
+                merged(kept.properties(), other.properties(), COMBINE);
+        writer.deleteRelationship(other.number());
+        PropertyMaps.set(call.execution(), kept, properties, false);
+    }
+
+    private void mergeRelationships() {
+        var all = new LinkedHashSet<>(call.relationships(call.list(0)));
+        if (all.isEmpty()) {
+            return;
+        }
+        RelationshipValue first = all.removeFirst();
+        for (RelationshipValue other : all) {
+            if (!other.source().equals(first.source()) || !other.target().equals(first.target())) {
+                throw call.failure("All relationships must have the same start and end nodes.");
+            }
+            absorb(first, other);
+        }
+        call.emit(first);
     }
 
     /** The assignments that merge other properties into an entity's own. */

@@ -1,11 +1,16 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
-import dev.hedgerow.cypher.EntitySet;
 import dev.hedgerow.cypher.GraphVocabulary;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Kind;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.EndCensus;
+import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.PropertyCensus;
+import dev.hedgerow.cypher.procedure.Rules;
+import dev.hedgerow.cypher.procedure.VirtualGraph;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,24 +95,6 @@ final class MetaProcedures {
         };
     }
 
-    /** The nodes of each label that has some. */
-    static Map<String, Long> labelCounts(Call call) {
-        return counts(call, call.graph().vocabulary().labels(), call.graph()::nodes);
-    }
-
-    private static Map<String, Long> counts(
-            Call call, Set<String> names, Function<Predicate<Set<String>>, EntitySet> entities) {
-        var counts = new TreeMap<String, Long>();
-        for (String name : names) {
-            long count = call.read(entities.apply(each -> each.contains(name)).scan()).count();
-            call.reserve(64);
-            if (count > 0) {
-                counts.put(name, count);
-            }
-        }
-        return counts;
-    }
-
     /** The profiles of all labels, and the properties of the relationships that they have read. */
     private record Sample(Map<String, LabelProfile> labels, Map<String, PropertyCensus> types) {
         static Sample of(Call call) {
@@ -132,13 +118,13 @@ final class MetaProcedures {
     record Declared(boolean unique, boolean indexed, boolean required) {
         static Declared of(Call call, boolean isOfNodes, String label, String property) {
             List<SchemaRule> rules =
-                    RuleProcedures.rules(call, isOfNodes, label)
+                    Rules.of(call, isOfNodes, label)
                             .filter(each -> each.properties().contains(property))
                             .toList();
             List<Kind> kinds = rules.stream().map(SchemaRule::kind).toList();
             return new Declared(
                     kinds.contains(Kind.UNIQUENESS) || kinds.contains(Kind.KEY),
-                    rules.stream().anyMatch(each -> !RuleProcedures.indexType(each).isEmpty()),
+                    rules.stream().anyMatch(each -> !Rules.indexType(each).isEmpty()),
                     kinds.contains(Kind.EXISTENCE) || kinds.contains(Kind.KEY));
         }
     }
@@ -213,7 +199,7 @@ final class MetaProcedures {
         Sample sample = Sample.of(call);
         var schema = new TreeMap<String, Object>();
         Map<String, Map<String, Object>> relationships = relationships(call, sample);
-        labelCounts(call)
+        EndCensus.labelCounts(call)
                 .forEach((label, count) -> {
                     LabelProfile profile = Objects.requireNonNull(sample.labels().get(label));
                     boolean hasUnique =
@@ -234,7 +220,10 @@ final class MetaProcedures {
                                     "relationships",
                                     relationships.getOrDefault(label, Map.of())));
                 });
-        counts(call, call.graph().vocabulary().relationshipTypes(), call.graph()::relationships)
+        EndCensus.counts(
+                        call,
+                        call.graph().vocabulary().relationshipTypes(),
+                        call.graph()::relationships)
                 .forEach((type, count) ->
                         schema.put(
                                 schema.containsKey(type) ? type + " (RELATIONSHIP)" : type,
@@ -336,7 +325,7 @@ final class MetaProcedures {
         var graph = new VirtualGraph();
         var nodes = new TreeMap<String, NodeValue>();
         Predicate<String> isChosen = filter(options, "includeLabels", "excludeLabels");
-        labelCounts(call)
+        EndCensus.labelCounts(call)
                 .forEach((label, count) -> {
                     if (isChosen.test(label)) {
                         nodes.put(
@@ -351,9 +340,8 @@ final class MetaProcedures {
                     for (List<String> pair : ends.pairs()) {
                         if (nodes.keySet().containsAll(pair)) {
                             relationships.add(
-                                    connect(
+                                    graph.connect(
                                             call,
-                                            graph,
                                             nodes,
                                             List.of(pair.getFirst(), type, pair.getLast()),
                                             map(
@@ -373,26 +361,8 @@ final class MetaProcedures {
         call.emit(List.copyOf(nodes.values()), relationships);
     }
 
-    /**
-     * @param names the label of the source, the type, and the label of the target
-     */
-    static RelationshipValue connect(
-            Call call,
-            VirtualGraph graph,
-            Map<String, NodeValue> nodes,
-            List<String> names,
-            Map<String, Object> properties) {
-        call.reserve(512);
-        return graph.relationship(
-                PropertyCensus.title(names),
-                names.get(1),
-                Objects.requireNonNull(nodes.get(names.getFirst())),
-                Objects.requireNonNull(nodes.get(names.getLast())),
-                properties);
-    }
-
     private static void stats(Call call) {
-        Map<String, Long> labels = labelCounts(call);
+        Map<String, Long> labels = EndCensus.labelCounts(call);
         var patterns = new TreeMap<String, Long>();
         var types = new TreeMap<String, Long>();
         EndCensus.of(call, _ -> true)

@@ -1,17 +1,23 @@
-package dev.hedgerow.cypher.function;
+package dev.hedgerow.cypher.apoc;
 
 import static dev.hedgerow.cypher.function.Arguments.integer;
 import static dev.hedgerow.cypher.function.Arguments.optional;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.function.CallContext;
+import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.text.ParsePosition;
 import java.text.SimpleDateFormat;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.TemporalAccessor;
 import java.util.Date;
 import java.util.Locale;
 import java.util.TimeZone;
@@ -65,12 +71,35 @@ final class ApocDateFunctions {
                         Math.addExact(
                                 integer(NAME, a[0]),
                                 unit(a, 1).convert(integer(NAME, a[2]), unit(a, 3))));
+        registerFormats(registry);
+    }
+
+    private static void registerFormats(FunctionLibrary.Registry registry) {
         registry.add(
                 "apoc.date.convertFormat(text: STRING, pattern: STRING, toPattern?: STRING): STRING",
-                "The time in another pattern, by default `yyyy-MM-dd`.",
-                (c, a) ->
-                        format(optional(String.class, NAME, a, 2, "yyyy-MM-dd"), "", c)
-                                .format(parse(format(text(NAME, a[1]), "", c), a[0])));
+                "The time in another format, by default `yyyy-MM-dd`. A format is a pattern of Java's `DateTimeFormatter`, one of its constants such as `iso_zoned_date_time`, or a name such as `basic_date`.",
+                (_, a) ->
+                        text(NAME, a[0]).isEmpty()
+                                ? null
+                                : DateFormats.format(
+                                        DateFormats.parse(
+                                                bounded(text(NAME, a[0])),
+                                                bounded(text(NAME, a[1]))),
+                                        bounded(optional(String.class, NAME, a, 2, "date"))));
+        registry.add(
+                "apoc.temporal.format(value: ANY, format?: STRING): STRING",
+                "A date, time or duration in such a format.",
+                (_, a) ->
+                        DateFormats.format(
+                                a[0] instanceof DurationValue span
+                                        ? LocalDate.of(0, 1, 1)
+                                                .atStartOfDay()
+                                                .plusMonths(span.months())
+                                                .plusDays(span.days())
+                                                .plusSeconds(span.seconds())
+                                                .plusNanos(span.nanoseconds())
+                                        : Arguments.require(TemporalAccessor.class, NAME, a[0]),
+                                bounded(optional(String.class, NAME, a, 1, "date"))));
         registry.add(
                 "apoc.date.currentTimestamp(): INTEGER",
                 "The time of the query, in milliseconds since 1970.",

@@ -1,4 +1,4 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.NodeValue;
@@ -6,6 +6,7 @@ import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.procedure.Call;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,18 +16,25 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A breadth-first or depth-first search with the filters of {@code apoc.path}. */
 final class Traversal {
     private static final int BRANCH_BYTES = 160;
+    private static final int STEPS_MAX = 100;
 
     private final Call call;
     private final Call.Options options;
     private final Uniqueness uniqueness;
     private final long minLevel;
-    private final Filter labels;
+    private final List<Filter> labelSteps;
+    private final List<Adjacency> hopSteps;
+
+    /** Whether the sequences begin with the first hop, which is not repeated. */
+    private final boolean skipsStart;
+
     private final Filter nodes;
     private final Set<Object> visited = new HashSet<>();
 
@@ -45,6 +53,16 @@ final class Traversal {
             @Nullable RelationshipValue relationship,
             @Nullable Branch parent,
             int length) {
+        Branch after(Adjacency.Hop hop) {
+            return new Branch(hop.node(), hop.relationship(), this, length + 1);
+        }
+
+        boolean repeatsNode(Call call) {
+            call.budget().step(length);
+            return Stream.iterate(parent, Objects::nonNull, Branch::parent)
+                    .anyMatch(each -> each.node.equals(node));
+        }
+
         PathValue path(Call call) {
             call.reserve(16L * length);
             var nodes = new ArrayList<NodeValue>();
@@ -113,13 +131,55 @@ final class Traversal {
         if (isTree && minLevel > 1) {
             throw call.failure("'minLevel' can be 0 or 1 here.");
         }
-        this.labels = labelFilter(options.get(String.class, "labelFilter", ""));
+        this.skipsStart = !options.get(Boolean.class, "beginSequenceAtStart", true);
+        this.labelSteps =
+                steps("labelFilter", skipsStart ? 1 : 0).stream().map(this::labelFilter).toList();
+        this.hopSteps =
+                steps("relationshipFilter", skipsStart ? 0 : 1).stream()
+                        .map(each ->
+                                Adjacency.parse(each, Direction.BOTH, call.execution().context()))
+                        .toList();
         this.nodes =
                 new Filter(
                         listed("allowlistNodes", "whitelistNodes"),
                         listed("denylistNodes", "blacklistNodes"),
                         listed("endNodes"),
                         listed("terminatorNodes"));
+    }
+
+    /**
+     * @param first the position of its first filter in a {@code sequence}, where labels and
+     *     relationships alternate
+     */
+    private List<String> steps(String option, int first) {
+        String sequence = options.get(String.class, "sequence", "");
+        String own = options.get(String.class, option, "");
+        if (!sequence.isBlank() && !own.isBlank()) {
+            throw call.failure("Give either 'sequence' or '%s'.".formatted(option));
+        }
+        String[] all = (sequence.isBlank() ? own : sequence).split(",", STEPS_MAX + 1);
+        List<String> steps =
+                IntStream.range(0, all.length)
+                        .filter(i -> sequence.isBlank() || i % 2 == first)
+                        .mapToObj(i -> all[i].strip())
+                        .toList();
+        if (steps.isEmpty() || all.length > STEPS_MAX) {
+            throw call.failure(
+                    "A sequence has filters for labels and for relationships, and at most %d."
+                            .formatted(STEPS_MAX));
+        }
+        return steps;
+    }
+
+    private Filter labels(int depth) {
+        return labelSteps.get(Math.floorMod(skipsStart ? depth - 1 : depth, labelSteps.size()));
+    }
+
+    private Adjacency hops(int depth) {
+        return hopSteps.get(
+                skipsStart && depth > 0 && hopSteps.size() > 1
+                        ? 1 + (depth - 1) % (hopSteps.size() - 1)
+                        : depth % hopSteps.size());
     }
 
     private @Nullable Predicate<NodeValue> listed(String... names) {
@@ -132,10 +192,7 @@ final class Traversal {
 
     /** Such as {@code +A|B|-C|>D|/E:F}. A label without an operator has the one before it. */
     private Filter labelFilter(String text) {
-        if (text.contains(",")) {
-            throw call.failure(
-                    "Sequences of label filters are not supported. Use a quantified path pattern.");
-        }
+
         var lists = new HashMap<Character, List<List<String>>>();
         char operator = '+';
         for (String part : text.split("\\|", -1)) {
@@ -171,11 +228,7 @@ final class Traversal {
 
     /** The paths that the options accept, in the order of the search. */
     List<Branch> from(List<NodeValue> starts) {
-        Adjacency adjacency =
-                Adjacency.parse(
-                        options.get(String.class, "relationshipFilter", ""),
-                        Direction.BOTH,
-                        call.execution().context());
+
         boolean isBreadthFirst = options.get(Boolean.class, "bfs", true);
         boolean filtersStart = options.get(Boolean.class, "filterStartNode", false);
         long maxLevel = options.limit("maxLevel", -1);
@@ -186,6 +239,7 @@ final class Traversal {
         while (!pending.isEmpty() && found.size() < limit) {
             Branch branch = isBreadthFirst ? pending.removeFirst() : pending.removeLast();
             NodeValue node = branch.node();
+            Filter labels = labels(branch.length());
             boolean isFiltered = filtersStart || branch.length() > 0;
             if (!visit(branch) || (isFiltered && !(labels.admits(node) && nodes.admits(node)))) {
                 continue;
@@ -199,15 +253,10 @@ final class Traversal {
             }
             if (branch.length() < maxLevel
                     && !(isFiltered && isDeep && (labels.stopsAt(node) || nodes.stopsAt(node)))) {
-                for (Adjacency.Hop hop : adjacency.of(node)) {
+                for (Adjacency.Hop hop : hops(branch.length()).of(node)) {
                     if (!visited.contains(hop.node()) && !visited.contains(hop.relationship())) {
                         call.reserve(BRANCH_BYTES);
-                        pending.add(
-                                new Branch(
-                                        hop.node(),
-                                        hop.relationship(),
-                                        branch,
-                                        branch.length() + 1));
+                        pending.add(branch.after(hop));
                     }
                 }
             }
@@ -223,7 +272,7 @@ final class Traversal {
             case NODE_GLOBAL -> visited.add(branch.node());
             case RELATIONSHIP_GLOBAL ->
                     branch.relationship() == null || visited.add(branch.relationship());
-            case NODE_PATH -> earlier.noneMatch(each -> each.node().equals(branch.node()));
+            case NODE_PATH -> !branch.repeatsNode(call);
             case RELATIONSHIP_PATH ->
                     earlier.noneMatch(
                             each -> Objects.equals(each.relationship(), branch.relationship()));

@@ -1,8 +1,10 @@
-package dev.hedgerow.cypher.procedure;
+package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.Direction;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.function.Adjacency;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.value.ListValue;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +19,8 @@ final class PathProcedures {
         "maxLevel",
         "relationshipFilter",
         "labelFilter",
+        "sequence",
+        "beginSequenceAtStart",
         "bfs",
         "uniqueness",
         "filterStartNode",
@@ -39,7 +43,7 @@ final class PathProcedures {
                         "apoc.path.expandConfig" + arguments + "path: PATH",
                         "The paths from some nodes. Options: `"
                                 + String.join("`, `", OPTIONS)
-                                + "`. Filters cannot be sequences.",
+                                + "`.",
                         call -> paths(call, call.options(1, OPTIONS), false)),
                 Procedure.reading(
                         "apoc.path.expand(startNode: ANY, relFilter: STRING, labelFilter: STRING, minDepth: INTEGER, maxDepth: INTEGER) YIELD path: PATH",

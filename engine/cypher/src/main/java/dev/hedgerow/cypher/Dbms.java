@@ -1,0 +1,119 @@
+package dev.hedgerow.cypher;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The database management system around the graph of a statement, as its caller sees it. {@code
+ * SHOW DATABASES}, {@code USE} and their like ask it. Its methods can block, and throw {@link
+ * HedgerowException} to refuse.
+ */
+public interface Dbms {
+    /** For a query that is not its caller's own text, such as a stored query or a check. */
+    Dbms NONE = new Dbms() {};
+
+    /** The same with the name of its caller, for the list of transactions. */
+    static Dbms only(String user) {
+        return new Dbms() {
+            @Override
+            public String user() {
+                return user;
+            }
+        };
+    }
+
+    /** Empty for the node itself. */
+    default String user() {
+        return "";
+    }
+
+    default Catalog catalog() {
+        throw refused();
+    }
+
+    /** The database of the statement. */
+    default Identity current() {
+        throw refused();
+    }
+
+    /** Whether a name after {@code USE} means the database of the statement. */
+    default boolean isCurrent(String name) {
+        throw refused();
+    }
+
+    /**
+     * Executes commands for indexes and constraints together, as a part of the caller's
+     * transaction.
+     */
+    default void change(List<SchemaRule.Command> commands) {
+        throw refused();
+    }
+
+    /** Drops the cached plans of the graph, and returns their number. */
+    default long clearPlans() {
+        throw refused();
+    }
+
+    static HedgerowException refused() {
+        return HedgerowException.of(
+                Failure.FORBIDDEN,
+                "USE and the commands for databases, users and transactions are not allowed here.");
+    }
+
+    /** What a caller sees beyond one graph. A database is {@code GRAPH} or {@code GRAPH@BRANCH}. */
+    interface Catalog {
+        /** {@code read}, {@code write} or {@code administer}. */
+        String right();
+
+        /** The database of a session that names none; empty if each request names one. */
+        Optional<String> home();
+
+        /** The next page of the names of graphs, in their order; empty at the end. */
+        List<String> graphs(Optional<String> after);
+
+        /** The database that a name means, which can be an alias of the home. */
+        default String resolve(String name) {
+            return name;
+        }
+
+        boolean exists(String database);
+
+        /** Creates an open graph, or a branch from the head of main. Fails with ALREADY_EXISTS. */
+        void create(String database);
+
+        /** Deletes a graph, which can be undeleted, or one branch. */
+        void drop(String database);
+
+        /** The oldest first. */
+        List<Transaction> transactions();
+
+        /** Cancels one of them; empty if the caller sees none with this id. */
+        Optional<Transaction> terminate(String id);
+    }
+
+    /**
+     * @param name with its branch, unless that is main
+     */
+    record Identity(String id, String name, Instant created) {}
+
+    /**
+     * An open transaction.
+     *
+     * @param query its running statement; empty between two
+     * @param idle the time since its last statement; zero during one
+     * @param waitsFor the ids of the transactions that hold the lock it waits for
+     */
+    record Transaction(
+            String id,
+            String database,
+            String user,
+            Optional<String> query,
+            Instant since,
+            Duration idle,
+            int locks,
+            List<String> waitsFor) {}
+}

@@ -1,0 +1,157 @@
+package dev.hedgerow.cypher.apoc;
+
+import static dev.hedgerow.cypher.function.Arguments.list;
+import static dev.hedgerow.cypher.function.Arguments.optional;
+import static dev.hedgerow.cypher.function.Arguments.text;
+
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.procedure.Call;
+import dev.hedgerow.cypher.procedure.DatabaseProcedures;
+import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.Procedures;
+import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.Clock;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** {@code apoc.util}, {@code apoc.version} and {@code apoc.help}. */
+final class Utilities {
+    private static final String NAME = "apoc.util";
+    private static final long SLEEP_SLICE_MILLIS = 20;
+
+    private Utilities() {}
+
+    static void register(FunctionLibrary.Registry registry) {
+        registry.add(
+                "apoc.version(): STRING",
+                "The release of APOC that these functions and procedures follow.",
+                (_, _) -> DatabaseProcedures.COMPATIBLE_VERSION);
+        registry.add(
+                "apoc.util.validatePredicate(predicate: BOOLEAN, message: STRING, params: LIST): BOOLEAN",
+                "Fails like the procedure `apoc.util.validate`, or else returns true.",
+                (c, a) -> validate("function `apoc.util.validatePredicate`", a, c.budget()));
+        for (String algorithm : List.of("MD5", "SHA-1", "SHA-256", "SHA-384", "SHA-512")) {
+            registry.add(
+                    "apoc.util.%s(values: LIST): STRING"
+                            .formatted(Keywords.lower(algorithm).replace("-", "")),
+                    "The %s hash of the concatenated values, in hexadecimal.".formatted(algorithm),
+                    (c, a) -> hash(algorithm, list(NAME, a[0]), c.budget()));
+        }
+    }
+
+    static List<Procedure> all() {
+        return List.of(
+                Procedure.reading(
+                        "apoc.util.sleep(duration: INTEGER)",
+                        "Waits for some milliseconds, within the query's deadline.",
+                        Utilities::sleep),
+                Procedure.reading(
+                        "apoc.util.validate(predicate: BOOLEAN, message: STRING, params: LIST)",
+                        "Fails if the predicate is true. The message is a template for `apoc.text.format`.",
+                        call ->
+                                validate(
+                                        "procedure `apoc.util.validate`",
+                                        new @Nullable Object[] {
+                                            call.value(0), call.value(1), call.value(2)
+                                        },
+                                        call.budget())),
+                Procedure.reading(
+                        "apoc.help(name: STRING) YIELD type: STRING, name: STRING, text: STRING, signature: STRING, roles: LIST, writes: BOOLEAN, core: BOOLEAN, isDeprecated: BOOLEAN",
+                        "The procedures and functions of APOC whose names contain a string; after a final `+`, also their descriptions.",
+                        Utilities::help));
+    }
+
+    /** Clients, such as @neo4j/graphql, find the message after the name of this exception. */
+    private static boolean validate(String what, @Nullable Object[] arguments, Budget budget) {
+        if (optional(Boolean.class, NAME, arguments, 0, false)) {
+            List<?> values = optional(List.class, NAME, arguments, 2, List.of());
+            String message = text(NAME, arguments[1]);
+            throw CypherError.PROCEDURE_CALL_FAILED.of(
+                    "Failed to invoke %s: Caused by: java.lang.RuntimeException: %.10000s"
+                            .formatted(
+                                    what,
+                                    values.isEmpty()
+                                            ? message
+                                            : StringParts.format(
+                                                    message, values, Locale.ROOT, budget)));
+        }
+        return true;
+    }
+
+    private static String hash(String algorithm, List<?> values, Budget budget) {
+        var text = new TextBuffer(budget);
+        values.stream().filter(Objects::nonNull).forEach(text::print);
+        try {
+            return HexFormat.of()
+                    .formatHex(
+                            MessageDigest.getInstance(algorithm)
+                                    .digest(text.toString().getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static void help(Call call) {
+        String given = Keywords.lower(call.get(String.class, 0));
+        String word = given.endsWith("+") ? given.substring(0, given.length() - 1).strip() : given;
+        BiPredicate<String, String> isWanted =
+                (name, description) ->
+                        name.startsWith("apoc.")
+                                && Keywords.lower(
+                                                word.equals(given)
+                                                        ? name
+                                                        : name + " " + description)
+                                        .contains(word);
+        for (Procedure each : Procedures.BUILT_IN) {
+            if (isWanted.test(each.name(), each.description())) {
+                call.emit(
+                        "procedure",
+                        each.name(),
+                        each.description(),
+                        each.signature(),
+                        null,
+                        each.mode() != Procedure.Mode.READ,
+                        true,
+                        false);
+            }
+        }
+        FunctionLibrary.categories().values().stream()
+                .flatMap(List::stream)
+                .filter(each -> isWanted.test(each.name(), each.description()))
+                .forEach(each ->
+                        call.emit(
+                                "function",
+                                each.text().substring(0, each.name().length()),
+                                each.description(),
+                                each.text(),
+                                null,
+                                false,
+                                true,
+                                false));
+    }
+
+    private static void sleep(Call call) {
+        Clock clock = call.execution().context().clock();
+        for (long left = call.get(Long.class, 0); left > 0; left -= SLEEP_SLICE_MILLIS) {
+            Duration slice = Duration.ofMillis(Math.min(left, SLEEP_SLICE_MILLIS));
+            var _ =
+                    call.budget()
+                            .account()
+                            .offCpu(() -> {
+                                clock.sleep(slice);
+                                return true;
+                            });
+            call.budget().check();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.hedgerow.database.host;
+
+import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.SchemaRule.Command;
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.ViewAddress;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * What the statements of a caller see of the engine.
+ *
+ * @param schema executes the commands of a procedure, in the caller's transaction
+ */
+public record Administration(Engine engine, Commands.Call call, Consumer<List<Command>> schema)
+        implements Dbms {
+    @Override
+    public String user() {
+        return call.access().origin().actor();
+    }
+
+    @Override
+    public Catalog catalog() {
+        return call.access().catalog();
+    }
+
+    @Override
+    public Identity current() {
+        CatalogEntry graph = call.graph().entry();
+        return new Identity(
+                graph.id().value(),
+                call.at().equals(ViewAddress.MAIN) ? graph.name() : graph.name() + "@" + call.at(),
+                graph.created().instant());
+    }
+
+    @Override
+    public boolean isCurrent(String name) {
+        var address = ViewAddress.OfGraph.parse(catalog().resolve(name));
+        return address.view().equals(call.at())
+                && List.of(call.graph().entry().name(), call.graph().id().value())
+                        .contains(address.graph());
+    }
+
+    @Override
+    public void change(List<Command> commands) {
+        schema.accept(commands);
+    }
+
+    @Override
+    public long clearPlans() {
+        return engine.queries().clearPlans(call.graph().id());
+    }
+}

@@ -1,0 +1,206 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.database.Database;
+import dev.hedgerow.database.DatabaseOptions;
+import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.CheckedTransaction;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.embeddings.Models;
+import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.imports.GraphFormat;
+import dev.hedgerow.imports.GraphRows;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.store.Reader;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs Cypher scripts in an embedded database of their own, and exports the graph that they leave.
+ * So a script reaches no other graph, file or host, and its graph is loaded like that of any other
+ * format: in one commit, after a proposal. An instance is the rights of the statements.
+ */
+final class ScriptSandbox implements Access {
+    private static final Duration TIME_MAX = Duration.ofHours(1);
+    private static final long STORED_BYTES_MAX = 8L << 30;
+
+    /** For the recent rows of its store, and for its graph, which has files for the rest. */
+    private static final long CACHE_BYTES = 16 << 20;
+
+    private static final int NAMES_MAX = 10_000;
+
+    private final Engine engine;
+    private final Graph graph;
+    private final BooleanSupplier isCancelled;
+    private final Deadline deadline;
+
+    private ScriptSandbox(Engine engine, Graph graph, BooleanSupplier isCancelled) {
+        this.engine = engine;
+        this.graph = graph;
+        this.isCancelled = isCancelled;
+        this.deadline = engine.environment().clock().deadline(TIME_MAX);
+    }
+
+    /**
+     * @param host the node's engine. The sandbox takes three quarters of a token's working memory
+     *     from the current account, so only a few run at a time.
+     * @param folder for the database and the rows
+     * @throws HedgerowException ROWS_INVALID with the file and line of the first statement that
+     *     fails
+     */
+    static GraphRows run(
+            Engine host,
+            List<Path> scripts,
+            Path folder,
+            InputFile.Progress progress,
+            BooleanSupplier isCancelled) {
+        long bytes = host.queries().load().share() / 4 * 3;
+        ResourceAccount account = ResourceAccount.current();
+        account.reserve(bytes);
+        var options =
+                new DatabaseOptions(
+                        CACHE_BYTES,
+                        Math.max(CACHE_BYTES, bytes - 2 * CACHE_BYTES),
+                        1,
+                        TIME_MAX,
+                        "import",
+                        Models.NONE,
+                        host.environment());
+        Path data = folder.resolve("database");
+        return account.offCpu(() ->
+                ResourceAccount.UNLIMITED.bind(() -> {
+                    try (Database database = Database.open(data, options)) {
+                        var sandbox =
+                                new ScriptSandbox(
+                                        database.engine(),
+                                        database.createGraph("script").graph(),
+                                        isCancelled);
+                        scripts.forEach(script ->
+                                GraphFormat.statements(
+                                        script, progress, text -> sandbox.execute(text, _ -> {})));
+                        return sandbox.export(GraphRows.file(folder));
+                    } finally {
+                        DurableFiles.delete(data);
+                    }
+                }));
+    }
+
+    private void execute(String cypher, Consumer<List<@Nullable Object>> rows) {
+        var settings =
+                new CheckedTransaction.Settings(
+                        true, false, false, Optional.empty(), Optional.empty(), new Cancellation());
+        try (var transaction =
+                new CheckedTransaction(engine, this, graph, ViewAddress.MAIN, settings)) {
+            check();
+            var _ =
+                    transaction.read(
+                            transaction.run(cypher, Map.of(), TIME_MAX),
+                            page -> page.forEach(rows));
+        }
+    }
+
+    private GraphRows export(Path file) {
+        try (GraphView view = graph.view(ViewAddress.MAIN);
+                var writer =
+                        new RowWriter(
+                                new BufferedOutputStream(Files.newOutputStream(file)),
+                                "the rows of the script")) {
+            var _ = view.export(writer);
+            Map<String, Long> all =
+                    counts(
+                            "UNWIND [['nodes', COUNT { () }], ['relationships', COUNT { ()-->() }]] AS each RETURN each[0], each[1]");
+            return new GraphRows(
+                    GraphFormat.CYPHER.title(),
+                    all.getOrDefault("nodes", 0L),
+                    all.getOrDefault("relationships", 0L),
+                    counts("MATCH (n) UNWIND labels(n) AS name RETURN name, count(*)"),
+                    counts("MATCH ()-[r]->() RETURN type(r), count(*)"),
+                    List.of(),
+                    view.schema(),
+                    file);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "The rows of the script cannot be written");
+        }
+    }
+
+    private Map<String, Long> counts(String cypher) {
+        var counts = new TreeMap<String, Long>();
+        execute(
+                cypher + " LIMIT " + NAMES_MAX,
+                row ->
+                        counts.put(
+                                String.valueOf(row.getFirst()),
+                                (Long) Objects.requireNonNull(row.getLast())));
+        return counts;
+    }
+
+    /** The watchdog of transactions calls it too, which ends a long statement. */
+    private void check() {
+        if (isCancelled.getAsBoolean()) {
+            throw HedgerowException.of(Failure.WRONG_STATE, "The import was cancelled");
+        }
+        if (deadline.passed(engine.environment().clock())
+                || engine.store().bytes() > STORED_BYTES_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A script of an import can run for an hour and store 8 GiB: create a graph, and run it with 'hedgerow shell'");
+        }
+    }
+
+    @Override
+    public Origin origin() {
+        return Origin.of("import", OPERATOR);
+    }
+
+    @Override
+    public String account() {
+        return "import";
+    }
+
+    @Override
+    public Optional<String> commitKey() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void checkRead(Reader reader, GraphId id) {
+        check();
+    }
+
+    @Override
+    public void checkCommit(GraphId id, String branch) {
+        check();
+    }
+
+    @Override
+    public void checkSchemaChange(GraphId id, String branch, boolean addsRule) {
+        check();
+    }
+
+    @Override
+    public Dbms.Catalog catalog() {
+        throw Dbms.refused();
+    }
+}

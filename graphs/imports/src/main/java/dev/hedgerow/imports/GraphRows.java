@@ -1,0 +1,30 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.schema.Schema;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the files of a {@link GraphFormat} become: an open graph.
+ *
+ * @param format its name for people
+ * @param labels the number of nodes that have each
+ * @param types the number of relationships that have each
+ * @param notes what the graph keeps differently from the files
+ * @param rows JSONL, for a load
+ */
+public record GraphRows(
+        String format,
+        long nodes,
+        long relationships,
+        Map<String, Long> labels,
+        Map<String, Long> types,
+        List<String> notes,
+        Schema schema,
+        Path rows) {
+    /** The file for the rows in a folder. */
+    public static Path file(Path folder) {
+        return folder.resolve("graph.jsonl");
+    }
+}

@@ -1,0 +1,425 @@
+package dev.hedgerow.imports.graph;
+
+import dev.hedgerow.files.JsonTree;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowOperation;
+import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.imports.GraphRows;
+import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.column.Hash;
+import dev.hedgerow.imports.column.ImportResources;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.schema.LabelRule;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.schema.ValueType;
+import dev.hedgerow.schema.Values;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes nodes and relationships as the rows of an open graph. An entity's id is a function of its
+ * id in the files.
+ *
+ * <p>To find repeated and missing nodes, and to join their attributes, it partitions nodes,
+ * attributes and the ends of relationships by that id into temporary files, as a Grace hash join
+ * does (Kitsuregawa et al., 1983). Memory holds the ids and attributes of one partition. Its
+ * methods throw {@link IllegalArgumentException} for what a graph cannot store.
+ */
+public final class GraphSink implements AutoCloseable {
+    /** For formats without labels and types. */
+    static final String NODE = "Node";
+
+    static final String EDGE = "EDGE";
+
+    private static final int PARTITIONS = 128;
+    private static final int BUFFER_BYTES = 16 << 10;
+    private static final int NAMES_MAX = 10_000;
+    private static final int ID_MAX = 10_000;
+    private static final int ENTRY_BYTES = 160;
+
+    /** What a graph stores for an entity, less its labels and ids. */
+    private static final int PROPERTY_BYTES_MAX = 980_000;
+
+    private final Path folder;
+    private final ResourceAccount account = ImportResources.account();
+    private final RowWriter rows;
+    private final @Nullable DataOutputStream[] partitions = new DataOutputStream[PARTITIONS];
+    private final List<GraphFile> files = new ArrayList<>();
+    private final Map<String, Long> labels = new TreeMap<>();
+    private final Map<String, Long> types = new TreeMap<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final List<LabelRule> rules = new ArrayList<>();
+    private long nodes;
+    private long relationships;
+    private Function<String, Optional<Implied>> implied = _ -> Optional.empty();
+
+    /** A node that the files mention, and do not declare. */
+    record Implied(String label, Map<String, Object> properties) {}
+
+    private enum Kind {
+        NODE,
+        ATTRIBUTE,
+        END,
+        TRIPLE
+    }
+
+    /**
+     * @param names labels; for a triple, its type and its target
+     */
+    private record Entry(
+            Kind kind, int file, long line, String id, List<String> names, byte[] properties) {
+        Map<String, Object> values() {
+            return properties.length == 0
+                    ? Map.of()
+                    : (OpenValues.ByName) Values.decode(new ValueType.OpenMap(), properties);
+        }
+    }
+
+    public GraphSink(Path folder) throws IOException {
+        this.folder = folder;
+        account.reserve((long) PARTITIONS * BUFFER_BYTES + (long) NAMES_MAX * ENTRY_BYTES);
+        this.rows =
+                new RowWriter(
+                        new BufferedOutputStream(
+                                Files.newOutputStream(GraphRows.file(folder)), 1 << 16),
+                        "the converted rows");
+    }
+
+    /** Begins a file, whose current line is the place of what follows. */
+    GraphFile begin(GraphFile file) {
+        files.add(file);
+        return file;
+    }
+
+    /** Without this, a node that no file declares is an error. */
+    void imply(Function<String, Optional<Implied>> byId) {
+        implied = byId;
+    }
+
+    /** Tells the user of a decision. */
+    void note(String sentence) {
+        notes.add(sentence);
+    }
+
+    void unique(String label, String property) {
+        rules.add(new LabelRule("", LabelRule.Kind.UNIQUENESS, true, label, List.of(property), ""));
+    }
+
+    /**
+     * @param properties raw values, as {@link Row} describes them, or stored ones
+     */
+    void node(
+            String id,
+            List<String> nodeLabels,
+            Map<String, ? extends @Nullable Object> properties) {
+        List<String> distinct = nodeLabels.stream().distinct().toList();
+        add(Kind.NODE, id, distinct, Values.encode(stored(distinct, properties)));
+    }
+
+    /** Adds a value to a property of a node. Several make a list, and so does a list of one. */
+    void attribute(String id, String name, Object value) {
+        add(Kind.ATTRIBUTE, id, List.of(), Values.encode(stored(List.of(), Map.of(name, value))));
+    }
+
+    void relationship(
+            String from,
+            String type,
+            String to,
+            Map<String, ? extends @Nullable Object> properties) {
+        add(Kind.END, from, List.of(), new byte[0]);
+        add(Kind.END, to, List.of(), new byte[0]);
+        write(from, type, to, stored(List.of(type), properties));
+    }
+
+    /** A relationship that counts once, however often the files have it. */
+    void triple(String from, String type, String to) {
+        var _ = stored(List.of(type), Map.of());
+        add(Kind.END, to, List.of(), new byte[0]);
+        add(Kind.TRIPLE, from, List.of(type, to), new byte[0]);
+    }
+
+    private OpenValues.ByName stored(
+            List<String> names, Map<String, ? extends @Nullable Object> properties) {
+        OpenRow.problemOfNames(names, properties.keySet())
+                .ifPresent(problem -> {
+                    throw new IllegalArgumentException(problem);
+                });
+        var values = new HashMap<String, Object>();
+        properties.forEach((name, value) -> {
+            if (value != null) {
+                values.put(name, PropertyValues.stored(value, this::note));
+            }
+        });
+        var stored = new OpenValues.ByName(values);
+        if (!values.isEmpty() && Values.encode(stored).length > PROPERTY_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "the properties of one entity have more than %,d bytes"
+                            .formatted(PROPERTY_BYTES_MAX));
+        }
+        return stored;
+    }
+
+    private static UUID uuid(String id) {
+        return UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Path partition(int number) {
+        return folder.resolve("partition-" + number);
+    }
+
+    private void add(Kind kind, String id, List<String> names, byte[] properties) {
+        if (id.length() > ID_MAX || !JsonTree.isWellFormed(id)) {
+            throw new IllegalArgumentException(
+                    "an id must be a valid text of at most %,d characters".formatted(ID_MAX));
+        }
+        int number = Math.floorMod(Hash.of(id), PARTITIONS);
+        try {
+            DataOutputStream out = partitions[number];
+            if (out == null) {
+                out =
+                        new DataOutputStream(
+                                new BufferedOutputStream(
+                                        Files.newOutputStream(partition(number)), BUFFER_BYTES));
+                partitions[number] = out;
+            }
+            out.writeByte(kind.ordinal());
+            out.writeShort(files.size() - 1);
+            out.writeLong(files.getLast().line());
+            out.writeUTF(id);
+            out.writeByte(names.size());
+            for (String name : names) {
+                out.writeUTF(name);
+            }
+            out.writeInt(properties.length);
+            out.write(properties);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private void read(int number, Consumer<Entry> consumer) throws IOException {
+        try (var in =
+                new DataInputStream(
+                        new BufferedInputStream(
+                                Files.newInputStream(partition(number)), BUFFER_BYTES))) {
+            for (int kind = in.read(); kind >= 0; kind = in.read()) {
+                int file = in.readUnsignedShort();
+                long line = in.readLong();
+                String id = in.readUTF();
+                var names = new ArrayList<String>();
+                for (int left = in.readByte(); left > 0; left--) {
+                    names.add(in.readUTF());
+                }
+                account.checkpoint();
+                try {
+                    consumer.accept(
+                            new Entry(
+                                    Kind.values()[kind],
+                                    file,
+                                    line,
+                                    id,
+                                    names,
+                                    in.readNBytes(in.readInt())));
+                } catch (IllegalArgumentException e) {
+                    throw files.get(file).invalid(line, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+    }
+
+    private static HedgerowException failed(IOException e) {
+        return HedgerowException.ofFile(e, "Cannot write the converted rows");
+    }
+
+    /** Writes the nodes. */
+    public GraphRows finish(String format, InputFile.Progress progress) {
+        try {
+            for (int number = 0; number < PARTITIONS; number++) {
+                DataOutputStream out = partitions[number];
+                if (out != null) {
+                    progress.read("nodes", number, PARTITIONS);
+                    out.close();
+                    var partition = new Partition();
+                    read(number, partition::collect);
+                    read(number, partition::write);
+                    account.release(partition.bytes);
+                    Files.delete(partition(number));
+                }
+            }
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        return new GraphRows(
+                format,
+                nodes,
+                relationships,
+                labels,
+                types,
+                List.copyOf(notes),
+                Schemas.open(rules),
+                GraphRows.file(folder));
+    }
+
+    /** The two passes over a partition. */
+    private final class Partition {
+        private final Set<String> known = new HashSet<>();
+        private final Set<List<String>> triples = new HashSet<>();
+        private final Map<String, Map<String, Set<Object>>> attributes = new HashMap<>();
+        private long bytes;
+
+        private void reserve(Entry entry) {
+            long more =
+                    ENTRY_BYTES
+                            + 2L
+                                    * (entry.id().length()
+                                            + entry.properties().length
+                                            + entry.names().toString().length());
+            account.reserve(more);
+            bytes += more;
+        }
+
+        void collect(Entry entry) {
+            if (entry.kind() == Kind.NODE) {
+                reserve(entry);
+                if (!known.add(entry.id())) {
+                    throw new IllegalArgumentException(
+                            "an earlier node has the id '%.100s' too".formatted(shown(entry)));
+                }
+            } else if (entry.kind() == Kind.ATTRIBUTE) {
+                reserve(entry);
+                entry.values()
+                        .forEach((name, value) ->
+                                attributes
+                                        .computeIfAbsent(entry.id(), _ -> new HashMap<>())
+                                        .computeIfAbsent(name, _ -> new LinkedHashSet<>())
+                                        .add(value));
+            }
+        }
+
+        void write(Entry entry) {
+            if (entry.kind() == Kind.NODE) {
+                writeNode(entry.id(), entry.names(), entry.values());
+            } else if (known.add(entry.id())) {
+                reserve(entry);
+                Implied node =
+                        implied.apply(entry.id())
+                                .orElseThrow(() ->
+                                        new IllegalArgumentException(
+                                                "no file has a node with the id '%.100s'"
+                                                        .formatted(shown(entry))));
+                writeNode(entry.id(), List.of(node.label()), node.properties());
+            }
+            if (entry.kind() == Kind.TRIPLE
+                    && triples.add(
+                            List.of(
+                                    entry.id(),
+                                    entry.names().getFirst(),
+                                    entry.names().getLast()))) {
+                reserve(entry);
+                GraphSink.this.write(
+                        entry.id(),
+                        entry.names().getFirst(),
+                        entry.names().getLast(),
+                        OpenValues.ByName.EMPTY);
+            }
+        }
+
+        private static String shown(Entry entry) {
+            return entry.id().substring(entry.id().indexOf('\0') + 1);
+        }
+
+        private void writeNode(String id, List<String> names, Map<String, Object> declared) {
+            var properties = new HashMap<>(declared);
+            attributes
+                    .getOrDefault(id, Map.of())
+                    .forEach((name, values) -> properties.put(name, PropertyValues.joined(values)));
+            names.forEach(name -> count(labels, name));
+            nodes++;
+            rows.write(
+                    new Row.NodeRow(
+                            place(),
+                            RowOperation.DEFAULT,
+                            OpenRow.NODE,
+                            Optional.empty(),
+                            Optional.empty(),
+                            data(uuid(id), "labels", names, stored(names, properties))));
+        }
+    }
+
+    /** An id that is unique only in its file or table. */
+    static String scoped(String scope, Object id) {
+        return scope + "\0" + id;
+    }
+
+    private void write(String from, String type, String to, OpenValues.ByName properties) {
+        count(types, type);
+        UUID id = uuid(scoped("\0relationship", relationships++));
+        rows.write(
+                new Row.EdgeRow(
+                        place(),
+                        RowOperation.DEFAULT,
+                        OpenRow.RELATIONSHIP,
+                        Optional.empty(),
+                        List.of(uuid(from).toString()),
+                        List.of(uuid(to).toString()),
+                        Optional.empty(),
+                        data(id, "type", type, properties)));
+    }
+
+    private SourceLocation place() {
+        return new SourceLocation("rows", rows.rows() + 1);
+    }
+
+    private static Map<String, @Nullable Object> data(
+            UUID id, String key, Object names, OpenValues.ByName properties) {
+        return Map.of(
+                "id",
+                id.toString(),
+                key,
+                names,
+                "properties",
+                Objects.requireNonNull(Values.toJson(properties, false)));
+    }
+
+    private void count(Map<String, Long> counts, String name) {
+        if (counts.merge(name, 1L, Long::sum) == 1 && labels.size() + types.size() > NAMES_MAX) {
+            throw new IllegalArgumentException(
+                    "the files have more than %,d labels and types".formatted(NAMES_MAX));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (rows) {
+            for (DataOutputStream out : partitions) {
+                if (out != null) {
+                    out.close();
+                }
+            }
+        }
+    }
+}

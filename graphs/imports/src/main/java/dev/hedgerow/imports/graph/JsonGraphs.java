@@ -1,0 +1,137 @@
+package dev.hedgerow.imports.graph;
+
+import dev.hedgerow.files.Compression;
+import dev.hedgerow.files.JsonObjects;
+import dev.hedgerow.files.Row;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.imports.format.ForeignFormats;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The file of the MCP reference server for memory, and the node-link JSON of NetworkX and D3. */
+public final class JsonGraphs {
+    private static final String MEMORY = "Memory";
+    private static final String NODES = "nodes";
+    private static final Set<String> ARRAYS = Set.of(NODES, "links", "edges");
+
+    private JsonGraphs() {}
+
+    /**
+     * The graph is the one that Neo4j's MCP server for memory keeps. The reference server does not
+     * check the ends of a relation.
+     */
+    public static void memory(List<GraphFile> files, GraphSink sink) {
+        sink.imply(name -> Optional.of(new GraphSink.Implied(MEMORY, Map.of("name", name))));
+        for (GraphFile file : files) {
+            sink.begin(file)
+                    .rows(
+                            bytes -> JsonObjects.of(bytes, file.name(), OptionalLong.empty()),
+                            row -> {
+                                var line = new Members(row.values());
+                                switch (line.text("type")) {
+                                    case "entity" -> {
+                                        Map<String, @Nullable Object> properties =
+                                                line.without("entityType");
+                                        properties.put("type", line.text("entityType"));
+                                        sink.node(
+                                                line.text("name"),
+                                                Stream.of(line.text("entityType"), MEMORY)
+                                                        .filter(each -> !each.isEmpty())
+                                                        .toList(),
+                                                properties);
+                                    }
+                                    case "relation" ->
+                                            sink.relationship(
+                                                    line.text("from"),
+                                                    line.text("relationType"),
+                                                    line.text("to"),
+                                                    line.without(
+                                                            "type", "from", "to", "relationType"));
+                                    default ->
+                                            throw new IllegalArgumentException(
+                                                    "expected the type entity or relation");
+                                }
+                            });
+        }
+    }
+
+    /** Whether the first element of an array of nodes or links is in the top level of the file. */
+    public static boolean isNodeLink(Path file) {
+        try (RowSource source =
+                JsonObjects.ofMembers(Compression.open(file), file.toString(), ARRAYS)) {
+            return source.next().orElse(null) instanceof Row.NodeRow;
+        }
+    }
+
+    /**
+     * A link names its ends by their ids or names. Numbers are positions in the array, unless the
+     * nodes have numbers as ids.
+     */
+    public static void nodeLink(List<GraphFile> files, GraphSink sink) {
+        for (GraphFile file : files) {
+            Function<InputStream, RowSource> format =
+                    bytes -> JsonObjects.ofMembers(bytes, file.name(), ARRAYS);
+            var first = new HashMap<Boolean, Map<String, @Nullable Object>>();
+            file.rows(format, row -> first.putIfAbsent(row.type().equals(NODES), row.values()));
+            Map<String, @Nullable Object> node = first.getOrDefault(true, Map.of());
+            Map<String, @Nullable Object> link = first.getOrDefault(false, Map.of());
+            List<String> ends =
+                    link.containsKey("from") && !link.containsKey("source")
+                            ? List.of("from", "to")
+                            : List.of("source", "target");
+            String key =
+                    Stream.of("id", "key", "name").filter(node::containsKey).findFirst().orElse("");
+            boolean isByPosition =
+                    key.isEmpty()
+                            || link.isEmpty()
+                            || (link.get(ends.getFirst()) instanceof Long
+                                    && !(node.get(key) instanceof Long));
+            if (node.containsKey("data") && key.isEmpty()) {
+                throw ForeignFormats.unsupported(
+                        file.path(), "the JSON of Cytoscape: convert it to GraphML, GML or CSV");
+            }
+            var position = new AtomicLong();
+            sink.begin(file)
+                    .rows(
+                            format,
+                            row -> {
+                                var element = new Members(row.values());
+                                if (row.type().equals(NODES)) {
+                                    sink.node(
+                                            isByPosition
+                                                    ? GraphSink.scoped(
+                                                            file.name(), position.getAndIncrement())
+                                                    : id(file, element, key),
+                                            List.of(GraphSink.NODE),
+                                            row.values());
+                                } else {
+                                    sink.relationship(
+                                            id(file, element, ends.getFirst()),
+                                            GraphSink.EDGE,
+                                            id(file, element, ends.getLast()),
+                                            element.without(ends.getFirst(), ends.getLast()));
+                                }
+                            });
+        }
+    }
+
+    /** NetworkX has any JSON value as an id, and tells 1 from "1". */
+    private static String id(GraphFile file, Members element, String name) {
+        Object id = element.values().get(name);
+        if (id == null) {
+            throw new IllegalArgumentException("expected a value for '%s'".formatted(name));
+        }
+        return GraphSink.scoped(file.name(), id instanceof Long ? id : RowWriter.json(id));
+    }
+}
