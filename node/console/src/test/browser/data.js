@@ -39,6 +39,16 @@ async function filesBecomeAGraph() {
     assert.equal(counts.Client, 3);
 }
 
+async function scriptBecomesAnOpenGraph() {
+    await page.goto(link("/"));
+    await page.getByRole("button", { name: "Import files" }).waitFor();
+    await files.setInputFiles([csv("hives.cypher", "CREATE (:Keeper {name: 'Ines'})-[:TENDS]->(:Hive);\n")]);
+    await page.getByRole("heading", { name: "2 nodes and 1 relationship" }).waitFor();
+    await page.getByRole("button", { name: "Load 3 rows" }).click();
+    await page.getByRole("heading", { name: "Query hives" }).waitFor({ state: "attached" });
+    await api("DELETE", "/v1/graphs/hives");
+}
+
 async function newerFilesBecomeAReview() {
     await page.goto(link("/g/clients"));
     await page.getByRole("button", { name: "Import files" }).waitFor();
@@ -164,6 +174,7 @@ async function edgesWithSeveralEndsAreDrawnAndEdited() {
 
 export async function dataSteps() {
     await step("files become a graph as the user corrects them", filesBecomeAGraph);
+    await step("a script becomes an open graph", scriptBecomesAnOpenGraph);
     await step("newer files become a review", newerFilesBecomeAReview);
     await step("rows are edited in place and committed together", rowsAreEditedTogether);
     await step("an edit of a protected branch opens a review", protectedBranchGetsAReview);

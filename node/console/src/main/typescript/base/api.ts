@@ -933,6 +933,8 @@ export interface ImportProposal {
     queries: string[];
     /** The first rows of each file */
     samples: Record<string, Record<string, Json>[]>;
+    /** In place of tables, for files that describe a graph */
+    graph?: ProposedGraph;
 }
 
 /** A running node. */
@@ -1486,6 +1488,20 @@ export interface Property {
     description?: string;
 }
 
+/** The open graph that some files describe. */
+export interface ProposedGraph {
+    /** Such as "an edge list" */
+    format: string;
+    nodes: number;
+    relationships: number;
+    /** The number of nodes that have each */
+    labels: Record<string, number>;
+    /** The number of relationships that have each */
+    types: Record<string, number>;
+    /** What the graph keeps differently from the files */
+    notes: string[];
+}
+
 /** What becomes of the files of one table. */
 export interface ProposedTable {
     /** The names of the files */
@@ -2004,21 +2020,27 @@ export interface RunGraphQuery {
     waitForVectors?: boolean;
 }
 
-/** The queries that run now, the oldest first. */
+/** The open transactions, the oldest first. A query outside a session is one. */
 export interface RunningQueries {
     queries: RunningQuery[];
 }
 
-/** A query. */
+/** A transaction. */
 export interface RunningQuery {
     id: string;
     /** Absent when the graph was deleted */
     graph?: string;
-    /** The first 1,000 characters */
+    /** The first 1,000 characters of its running statement; empty between two */
     cypher: string;
     since: string;
-    /** The branch that the query changes; absent for a query that only reads */
+    /** The branch that it changes; absent while it only reads */
     changes?: string;
+    actor: string;
+    /** The time since its last statement; 0 during one */
+    idleMs: number;
+    locks: number;
+    /** The ids of the transactions that hold the lock it waits for */
+    waitsFor: string[];
 }
 
 /** A query of the graph. Each of its parameters needs a type, a value, or both. */

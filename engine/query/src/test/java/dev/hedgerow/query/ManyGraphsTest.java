@@ -160,7 +160,7 @@ final class ManyGraphsTest {
                         .filter(query -> query.cypher().equals(ENDLESS))
                         .findFirst()
                         .orElseThrow();
-        var _ = queries.running().cancel("default", first.id());
+        queries.running().cancel(first);
         for (Thread thread : threads) {
             thread.join();
         }

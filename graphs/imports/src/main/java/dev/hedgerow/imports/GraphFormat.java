@@ -240,7 +240,7 @@ public enum GraphFormat {
             throw file.invalid(
                     line,
                     String.valueOf(e.getMessage())
-                            .replaceFirst("^line [0-9]+, column [0-9]+: ", ""));
+                            .replaceFirst("^[0-9]+:[0-9]+: ", ""));
         }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The Bolt protocol of Neo4j's drivers, versions 5.0 to 5.4, written from its specification
+ * The Bolt protocol of Neo4j's drivers, versions 4.4 to 5.4, written from its specification
  * (neo4j.com/docs/bolt). {@link dev.hedgerow.bolt.BoltServer} is the entry point.
  *
  * <p>{@code net} accepts connections and splits their bytes into chunks. {@code session} has the

@@ -172,6 +172,7 @@ final class PageExamplesTest {
         examples.addAll(examples("docs/reference/schema-language.md"));
         examples.add(new Example(0, "hedgerow graph delete shop --yes", ""));
         examples.addAll(examples("docs/how-to/data/loading-files.md"));
+        examples.addAll(examples("docs/how-to/data/graph-files.md"));
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
         examples.addAll(examples("docs/reference/cypher.md"));
         examples.addAll(examples("docs/how-to/search/search.md"));

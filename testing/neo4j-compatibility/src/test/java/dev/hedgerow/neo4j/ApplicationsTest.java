@@ -1,5 +1,7 @@
 package dev.hedgerow.neo4j;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -43,8 +45,7 @@ final class ApplicationsTest {
     static void start() {
         node =
                 new BoltNode(
-                        folder,
-                        "--embedding-models",
+                        folder, "--bolt-origins", "http://localhost:8080", "--embedding-models",
                         "Xenova/all-MiniLM-L6-v2",
                         "--embedding-hub",
                         System.getenv().getOrDefault("HF_ENDPOINT", "https://huggingface.co"));
@@ -85,10 +86,9 @@ final class ApplicationsTest {
         python("langchain", "with_driver.py", "neo4j");
     }
 
-    @Test
-    void javaScriptDriverWorks() throws IOException, InterruptedException {
+    @ParameterizedTest @ValueSource(strings = {"driver", "browser", "graphql"}) void javaScriptWorks(String script) throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
-        run(node.graph("javascript"), "node", "js/driver.js");
+        run(node.graph(script), "node", "js/%s.js".formatted(script));
     }
 
     @Test

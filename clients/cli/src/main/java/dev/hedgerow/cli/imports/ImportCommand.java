@@ -46,7 +46,8 @@ public final class ImportCommand {
               HEDGEROW_SOURCE_PASSWORD=… hedgerow import shop postgresql://reader@db/shop
               NEO4J_PASSWORD=… hedgerow import shop bolt://neo4j@localhost:7687/neo4j
 
-            'hedgerow help loading-files' explains what becomes a type, a key and an edge.
+            'hedgerow help loading-files' explains what becomes a type, a key and an edge,
+            and 'hedgerow help graph-files' the formats of graphs.
             """;
 
     /** The values of {@code --decimal-mark}. */
@@ -114,37 +115,32 @@ public final class ImportCommand {
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            List<InputFile> inputs =
-                    fileOptions.apply(
-                            inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar));
+            List<InputFile> inputs = inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar);
+Optional<GraphFormat> format = GraphFormat.of(inputs.stream().map(InputFile::path).toList());
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
-            var context = new ImportContext(session, graphAddress, inputs, rules, bar);
-            return run(context, exists, hasOptions, folder.path());
+            var context = new ImportContext(session, graphAddress, format.isPresent() ? inputs : fileOptions.apply(inputs), rules, bar);
+            if (format.isPresent()) { return graph(context, format.get(), exists, hasOptions); }
+return exists ? new GraphUpdate(context).run(folder.path()) : new GraphCreation(context).run(folder.path());
         }
     }
 
-    private static int run(ImportContext context, boolean exists, boolean hasOptions, Path folder)
+    private static int graph(ImportContext context, GraphFormat format, boolean exists, boolean hasOptions)
             throws IOException {
         List<Path> paths = context.files().stream().map(InputFile::path).toList();
-        Optional<GraphFormat> format = GraphFormat.of(paths);
-        if (format.isEmpty()) {
-            return exists
-                    ? new GraphUpdate(context).run(folder)
-                    : new GraphCreation(context).run(folder);
-        }
+        
         if (hasOptions
                 || context.files().stream()
                         .anyMatch(file -> !file.targets().isEmpty() || !file.leftOut().isEmpty())) {
             throw UsageErrors.of(
                     "The files are %s, which is imported as it is: leave out options and mappings"
-                            .formatted(format.get().title()));
+                            .formatted(format.title()));
         }
         if (exists || context.address().at().isPresent()) {
             throw UsageErrors.of(
                     "The files are %s, which becomes a new graph: choose a name that is free, without a branch%s"
                             .formatted(
-                                    format.get().title(),
-                                    format.get() == GraphFormat.CYPHER
+                                    format.title(),
+                                    format == GraphFormat.CYPHER
                                             ? ", or run 'hedgerow shell GRAPH < FILE'"
                                             : ""));
         }

@@ -29,9 +29,9 @@ final class SchemaAssertion {
         boolean drops = call.value(2) == null || call.get(Boolean.class, 2);
         var commands = new ArrayList<SchemaRule.Command>();
         for (SchemaRule rule : Rules.of(call)) {
-            if (wanted.remove(rule.with("", rule.options()))) {
+            if (wanted.remove(rule.with("", rule.options())) || !drops) {
                 emit(call, rule, "KEPT");
-            } else if (drops) {
+            } else {
                 commands.add(new SchemaRule.Command.Drop(rule.name(), rule.kind().isIndex(), true));
                 emit(call, rule, "DROPPED");
             }

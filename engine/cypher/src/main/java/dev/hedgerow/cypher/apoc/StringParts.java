@@ -41,16 +41,14 @@ final class StringParts {
                 "For each match, a list of it and its groups.",
                 StringParts::groups);
         registry.add(
-                "apoc.text.format(template: STRING, values: LIST, language?: STRING): STRING",
-                "Formats as Java's `String.format` does.",
+                "apoc.text.format(template: STRING, values: LIST): STRING", "Formats as Java's `String.format` does, in English.",
                 (c, a) ->
                         a[0] == null
                                 ? null
                                 : format(
                                         text(NAME, a[0]),
                                         a[1] == null ? List.of() : list(NAME, a[1]),
-                                        Locale.forLanguageTag(
-                                                optional(String.class, NAME, a, 2, "en")),
+                                        
                                         c.budget()));
     }
 
@@ -118,7 +116,7 @@ final class StringParts {
         return parts;
     }
 
-    static String format(String template, List<?> values, Locale language, Budget budget) {
+    static String format(String template, List<?> values, Budget budget) {
         if (WIDE.matcher(template.replace("%%", "")).find()) {
             throw CypherError.INVALID_ARGUMENT_VALUE.of(
                     "A width or precision in a format has at most 4 digits.");
@@ -133,7 +131,7 @@ final class StringParts {
                     budget);
         }
         var result = new TextBuffer(budget);
-        try (var formatter = new Formatter(result, language)) {
+        try (var formatter = new Formatter(result, Locale.ENGLISH)) {
             formatter.format(template, printed.toArray());
         } catch (IllegalFormatException e) {
             throw CypherError.PROCEDURE_CALL_FAILED.of(

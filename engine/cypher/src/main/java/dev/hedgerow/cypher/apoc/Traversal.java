@@ -233,7 +233,8 @@ final class Traversal {
         boolean filtersStart = options.get(Boolean.class, "filterStartNode", false);
         long maxLevel = options.limit("maxLevel", -1);
         long limit = options.limit("limit", -1);
-        var found = new ArrayList<Branch>();
+        boolean hasEndLabels = !labelSteps.stream().allMatch(Filter::returnsAll);
+var found = new ArrayList<Branch>();
         var pending = new ArrayDeque<Branch>();
         starts.forEach(each -> pending.add(new Branch(each, null, null, 0)));
         while (!pending.isEmpty() && found.size() < limit) {
@@ -245,12 +246,7 @@ final class Traversal {
                 continue;
             }
             boolean isDeep = branch.length() >= minLevel;
-            if (isDeep
-                    && Stream.of(labels, nodes)
-                            .allMatch(each ->
-                                    each.returnsAll() || (isFiltered && each.isEnd(node)))) {
-                found.add(branch);
-            }
+if (isDeep && (!hasEndLabels || (isFiltered && labels.isEnd(node))) && (nodes.returnsAll() || (isFiltered && nodes.isEnd(node)))) { found.add(branch); }
             if (branch.length() < maxLevel
                     && !(isFiltered && isDeep && (labels.stopsAt(node) || nodes.stopsAt(node)))) {
                 for (Adjacency.Hop hop : hops(branch.length()).of(node)) {

@@ -19,7 +19,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +82,7 @@ final class Utilities {
                                     values.isEmpty()
                                             ? message
                                             : StringParts.format(
-                                                    message, values, Locale.ROOT, budget)));
+                                                    message, values, budget)));
         }
         return true;
     }

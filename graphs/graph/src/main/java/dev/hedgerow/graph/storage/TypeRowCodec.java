@@ -204,7 +204,10 @@ public final class TypeRowCodec {
                         .orElseThrow()
                         .columns();
         if (columns.rule().isPresent()) {
-            return "values %s in the %s".formatted(taken.from(1).elements(), columns.rule().get());
+            LabelRule rule = columns.rule().get();
+String values = "values %s in the %s".formatted(taken.from(1).elements(), rule);
+// neomodel recognizes a duplicate by these words
+return rule.isOfNodes() ? values : "%s (one already exists with type `%s` and property `%s`)".formatted(values, rule.label(), String.join("`, `", rule.properties()));
         }
         var text = new StringJoiner(" and ");
         int at = 1;

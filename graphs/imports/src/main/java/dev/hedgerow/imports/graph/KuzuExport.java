@@ -238,7 +238,7 @@ public final class KuzuExport {
             return raw instanceof String ? null : raw;
         }
         try {
-            return switch (type.replaceFirst("^U?(INT|TIMESTAMP)\\w*$", "$1")) {
+            return switch (type.replaceFirst("^U?(INT(?=[0-9])|TIMESTAMP)\\w*$", "$1")) {
                 case "INT", "SERIAL" ->
                         PropertyValues.guessed(text) instanceof Long number
                                 ? (Object) number

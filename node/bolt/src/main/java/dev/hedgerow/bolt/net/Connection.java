@@ -29,8 +29,9 @@ import java.util.function.Consumer;
 final class Connection extends ByteToMessageDecoder implements Link {
     private static final int MAGIC = 0x6060B017;
     private static final int PROPOSALS = 4;
-    private static final int MAJOR = 5;
-    private static final int MINOR_MAX = 4;
+    
+/** The newest first. Tools for web pages bundle drivers of 4.4. */
+private static final int[] VERSIONS = {54, 53, 52, 51, 50, 44};
 
     private final Channel channel;
     private final Session.Context context;
@@ -41,7 +42,7 @@ final class Connection extends ByteToMessageDecoder implements Link {
     private final Condition written = lock.newCondition();
 
     /** Negative before the handshake. */
-    private volatile int minor = -1;
+    private volatile int version = -1;
 
     private volatile State state = State.ANONYMOUS;
     private volatile long idleSince;
@@ -69,7 +70,7 @@ final class Connection extends ByteToMessageDecoder implements Link {
         var local = (InetSocketAddress) channel.localAddress();
         var driver =
                 new Session.Client.Driver(
-                        () -> minor,
+                        () -> version,
                         () -> channel.hasAttr(WebSocketUpgrade.IS_WEB),
                         Members.address(local.getAddress().getHostAddress(), local.getPort()));
         var _ =
@@ -100,10 +101,10 @@ final class Connection extends ByteToMessageDecoder implements Link {
 
     @Override
     protected void decode(ChannelHandlerContext handler, ByteBuf in, List<Object> out) {
-        if (minor < 0) {
+        if (version < 0) {
             handshake(in);
         }
-        while (minor >= 0
+        while (version >= 0
                 && in.readableBytes() >= Short.BYTES
                 && in.readableBytes() >= Short.BYTES + in.getUnsignedShort(in.readerIndex())) {
             var chunk = new byte[in.readUnsignedShort()];
@@ -129,15 +130,13 @@ final class Connection extends ByteToMessageDecoder implements Link {
         for (int i = 0; i < PROPOSALS; i++) {
             int proposal = in.readInt();
             int newest = proposal >> 8 & 0xFF;
-            if (chosen < 0
-                    && (proposal & 0xFF) == MAJOR
-                    && newest - (proposal >> 16 & 0xFF) <= MINOR_MAX) {
-                chosen = Math.min(newest, MINOR_MAX);
-            }
+for (int each : VERSIONS) {
+ if (chosen < 0 && each / 10 == (proposal & 0xFF) && each % 10 <= newest && each % 10 >= newest - (proposal >> 16 & 0xFF)) { chosen = each; }
+}
         }
-        minor = chosen;
+        version = chosen;
         ChannelFuture answer =
-                channel.writeAndFlush(Unpooled.copyInt(chosen < 0 ? 0 : chosen << 8 | MAJOR));
+                channel.writeAndFlush(Unpooled.copyInt(chosen < 0 ? 0 : (chosen % 10) << 8 | (chosen / 10)));
         if (chosen < 0) {
             var _ = answer.addListener(ChannelFutureListener.CLOSE);
         }

@@ -47,7 +47,7 @@ public final class PackStreamWriter {
     /** The position of the header of the open chunk; negative between messages. */
     private int chunk = -1;
 
-    private boolean isPartlySent;
+    private boolean isPartlySent; private boolean omitsElementIds;
 
     /**
      * @param sink gets whole chunks, and can block
@@ -56,7 +56,10 @@ public final class PackStreamWriter {
         this.sink = sink;
     }
 
-    /** Writes a message. If that fails, none of it is sent, unless {@link #isBroken}. */
+    /** Bolt 4.4 has no element ids, which are the last fields of nodes and relationships. */
+public void omitElementIds(boolean omits) { omitsElementIds = omits; }
+
+/** Writes a message. If that fails, none of it is sent, unless {@link #isBroken}. */
     public void message(int tag, @Nullable Object... fields) {
         room();
         isPartlySent = false;
@@ -147,12 +150,9 @@ public final class PackStreamWriter {
     }
 
     private void structure(int tag, @Nullable Object... fields) {
-        marker(Markers.STRUCTURE + fields.length);
-        out.put((byte) tag);
-        for (Object field : fields) {
-            value(field);
-        }
-    }
+int ids = tag == Markers.RELATIONSHIP ? 3 : tag == Markers.NODE || tag == Markers.UNBOUND_RELATIONSHIP ? 1 : 0;
+int count = fields.length - (omitsElementIds ? ids : 0);
+marker(Markers.STRUCTURE + count); out.put((byte) tag); for (int i = 0; i < count; i++) { value(fields[i]); } }
 
     private void value(@Nullable Object value) {
         switch (value) {

@@ -13,14 +13,15 @@ import java.util.function.Supplier;
  * @param user the address of the home database
  * @param token an access token, which is checked again for each statement
  * @param hidesWarnings whether the client wants no notifications about unknown names
+ * @param isLegacy whether it speaks Bolt 4.4
  */
-public record Login(String user, String token, boolean hidesWarnings) {
+public record Login(String user, String token, boolean hidesWarnings, boolean isLegacy) {
     /**
      * @param anonymous gives the token of a client without a password, if there may be one
      * @throws HedgerowException UNAUTHENTICATED without a token
      */
     static Login of(
-            Options authentication, Optional<Supplier<String>> anonymous, boolean hidesWarnings) {
+            Options authentication, Optional<Supplier<String>> anonymous, boolean hidesWarnings, boolean isLegacy) {
         Optional<String> token =
                 authentication
                         .string("scheme")
@@ -36,8 +37,7 @@ public record Login(String user, String token, boolean hidesWarnings) {
                         HedgerowException.of(
                                 Failure.UNAUTHENTICATED,
                                 "The connection has no access token. Send one as the password, for example that in the file 'token' of the node's data directory.")),
-                hidesWarnings);
-    }
+                hidesWarnings, isLegacy); }
 
     /**
      * Whether the options of a request filter out warnings of the category {@code UNRECOGNIZED},

@@ -81,11 +81,11 @@ public final class Session implements Runnable {
         /**
          * A driver.
          *
-         * @param minor the version of Bolt 5, which is known before the first request
+         * @param version of Bolt, such as 54 for 5.4, which is known before the first request
          * @param isWebPage whether it has come over WebSocket, which is known by then too
          * @param address of this node on the connection, {@code HOST:PORT}
          */
-        record Driver(IntSupplier minor, BooleanSupplier isWebPage, String address)
+        record Driver(IntSupplier version, BooleanSupplier isWebPage, String address)
                 implements Client {}
 
         /** A member that forwards one transaction of its client. */
@@ -224,7 +224,7 @@ public final class Session implements Runnable {
         }
     }
 
-    /** Bolt 5.0 has the credentials in {@code HELLO}, and later versions in {@code LOGON}. */
+    /** Bolt 4.4 and 5.0 have the credentials in {@code HELLO}, and later versions in {@code LOGON}. */
     private void greet(Request request) {
         if (request.kind() != (hello == null ? Request.Kind.HELLO : Request.Kind.LOGON)
                 || !(client instanceof Client.Driver driver)) {
@@ -232,21 +232,24 @@ public final class Session implements Runnable {
                     "Expected %s, got %s".formatted(hello == null ? "HELLO" : "LOGON", request));
         }
         Options first = hello == null ? request.options() : hello;
-        if (hello != null || driver.minor().getAsInt() == 0) {
+        boolean isLegacy = driver.version().getAsInt() < 50;
+if (isLegacy && !first.strings("patch_bolt").orElse(List.of()).contains("utc")) {
+ throw Status.violation("Bolt 4.4 needs its patch for times in UTC. Use the newest driver of 4.4, or a later one.");
+}
+if (hello != null || driver.version().getAsInt() <= 50) {
             logOn(
                     Login.of(
                             request.options(),
                             context.settings()
                                     .anonymous()
                                     .filter(_ -> !driver.isWebPage().getAsBoolean()),
-                            Login.hidesWarnings(first, false)));
+                            Login.hidesWarnings(first, false), isLegacy));
         }
         wire.success(
                 hello != null
                         ? Map.of()
                         : Map.of(
-                                "server",
-                                agent(),
+                                "server", agent(), "patch_bolt", isLegacy ? List.of("utc") : List.of(),
                                 "connection_id",
                                 "bolt-" + new Ids(context.environment()).body(),
                                 "hints",
@@ -268,8 +271,7 @@ public final class Session implements Runnable {
 
     private void logOn(Login user) {
         account.belongTo(principal(user));
-        login = user;
-    }
+        login = user; wire.omitElementIds(user.isLegacy()); }
 
     private Principal principal(Login user) {
         return context.core().accessTokens().caller(user.token());

@@ -206,7 +206,9 @@ final class Wire {
         }
     }
 
-    void flush() {
+    void omitElementIds(boolean omits) { out.omitElementIds(omits); }
+
+void flush() {
         out.flush();
     }
 

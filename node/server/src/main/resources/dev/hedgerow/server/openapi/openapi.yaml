@@ -402,10 +402,10 @@ paths:
     put:
       tags: [Import]
       operationId: sendImportFile
-      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 50 files with 4 GiB together."
+      description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 200 files with 4 GiB together."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
-        - {name: file, in: path, required: true, description: "Its name, whose ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz", schema: {type: string, maxLength: 100}}
+        - {name: file, in: path, required: true, description: "Its name. For a table, the ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst", schema: {type: string, maxLength: 100}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
@@ -415,7 +415,7 @@ paths:
     post:
       tags: [Import]
       operationId: proposeImport
-      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Its last event is called `proposal`."
+      description: "Proposes types, keys and relationships for the files. The request has decisions that take the place of what the node would find. With `graph`, the rows are for a graph that exists, and its schema gets what is new in them. Files that describe a graph, such as GML or a Cypher script, become a new open graph, and have no decisions. Its last event is called `proposal`."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
@@ -475,7 +475,7 @@ paths:
     get:
       tags: [Query]
       operationId: listQueries
-      description: "The queries that run now, the oldest first."
+      description: "The running queries and open transactions of all members, the oldest first. Those of other tokens need the right to administer."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/RunningQueries"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -495,7 +495,7 @@ paths:
     delete:
       tags: [Query]
       operationId: cancelQuery
-      description: "Cancels a query. Its caller gets the problem `cancelled`. The query of another token needs the right to administer."
+      description: "Cancels a query, or rolls a transaction back. Its caller gets the problem `cancelled`. The query of another token needs the right to administer."
       parameters:
         - {name: id, in: path, required: true, description: "The id of a running query", schema: {type: string}}
       responses:
@@ -2781,6 +2781,7 @@ components:
         unused: {type: array, items: {type: string}, description: "Files without rows"}
         queries: {type: array, items: {type: string}, description: "Cypher queries for the graph, the best ones first"}
         samples: {type: object, additionalProperties: {type: array, items: {type: object}}, description: "The first rows of each file"}
+        graph: {$ref: "#/components/schemas/ProposedGraph", description: "In place of tables, for files that describe a graph"}
     Instance:
       description: "A running node."
       type: object
@@ -3282,6 +3283,17 @@ components:
         type: {type: string}
         nullable: {type: boolean}
         description: {type: string}
+    ProposedGraph:
+      description: "The open graph that some files describe."
+      type: object
+      required: [format, nodes, relationships, labels, types, notes]
+      properties:
+        format: {type: string, description: "Such as \"an edge list\""}
+        nodes: {type: integer}
+        relationships: {type: integer}
+        labels: {type: object, additionalProperties: {type: integer}, description: "The number of nodes that have each"}
+        types: {type: object, additionalProperties: {type: integer}, description: "The number of relationships that have each"}
+        notes: {type: array, items: {type: string}, description: "What the graph keeps differently from the files"}
     ProposedTable:
       description: "What becomes of the files of one table."
       type: object
@@ -3725,21 +3737,25 @@ components:
         waitForVectors: {type: boolean, description: "Whether it first waits, at most for its timeout, until the vectors of `@embed` are computed"}
       additionalProperties: false
     RunningQueries:
-      description: "The queries that run now, the oldest first."
+      description: "The open transactions, the oldest first. A query outside a session is one."
       type: object
       required: [queries]
       properties:
         queries: {type: array, items: {$ref: "#/components/schemas/RunningQuery"}}
     RunningQuery:
-      description: "A query."
+      description: "A transaction."
       type: object
-      required: [id, cypher, since]
+      required: [id, cypher, since, actor, idleMs, locks, waitsFor]
       properties:
         id: {type: string}
         graph: {type: string, description: "Absent when the graph was deleted"}
-        cypher: {type: string, description: "The first 1,000 characters"}
+        cypher: {type: string, description: "The first 1,000 characters of its running statement; empty between two"}
         since: {type: string, format: date-time}
-        changes: {type: string, description: "The branch that the query changes; absent for a query that only reads"}
+        changes: {type: string, description: "The branch that it changes; absent while it only reads"}
+        actor: {type: string}
+        idleMs: {type: integer, description: "The time since its last statement; 0 during one"}
+        locks: {type: integer}
+        waitsFor: {type: array, items: {type: string}, description: "The ids of the transactions that hold the lock it waits for"}
     SaveGraphQuery:
       description: "A query of the graph. Each of its parameters needs a type, a value, or both."
       type: object

@@ -109,7 +109,7 @@ final class BoltHostileClientsTest {
     void handshakeChoosesTheNewestCommonVersion() throws IOException {
         openPort(10, LONG);
         for (Map.Entry<Integer, Integer> versions :
-                Map.of(0x080805, 0x0405, 0x0005, 0x0005, 0x010805, 0, 0x020404, 0).entrySet()) {
+                Map.of(0x080805, 0x0405, 0x0005, 0x0005, 0x010805, 0, 0x020404, 0x0404, 0x0304, 0).entrySet()) {
             try (var client = new BoltSocket(port)) {
                 assertThat(client.handshake(versions.getKey())).isEqualTo(versions.getValue());
             }
@@ -121,7 +121,7 @@ final class BoltHostileClientsTest {
                     HELLO,
                     Map.of("scheme", "basic", "principal", "neo4j", "credentials", server.token()));
             old.run("RETURN 1", -1);
-            browser.raw("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            browser.raw("POST / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
             assertThat(old.answers(4)).isEqualTo("SUCCESS SUCCESS RECORD SUCCESS");
             assertThat(browser.answer()).isEqualTo("CLOSED");

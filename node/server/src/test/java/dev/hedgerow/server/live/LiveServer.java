@@ -1,5 +1,6 @@
 package dev.hedgerow.server.live;
 
+import java.util.function.Supplier;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -163,4 +164,11 @@ class ConfigurationTest {
                         assertThatThrownBy(() -> ConfigurationReader.read(flags, Map.of()))
                                 .hasMessageContaining(problem));
     }
+
+@Test void boltIsAnonymousOnlyOnLoopbackAndOriginsHaveNoPath() {
+ assertThat(read("--bolt-anonymous", "true", "--bolt-origins", "http://a:1,https://b").listening().bolt()).contains(new NodeConfiguration.Bolt(7687, false, Set.of("http://a:1", "https://b"), true));
+ assertThatThrownBy(() -> read("--bolt-anonymous", "true", "--bind", "0.0.0.0", "--insecure", "true")).hasMessageContaining("all rights");
+ assertThatThrownBy(() -> read("--bolt-origins", "http://a/")).hasMessageContaining("origins");
+ assertThatThrownBy(() -> read("--bolt-origins", "*")).hasMessageContaining("origins");
+}
 }
