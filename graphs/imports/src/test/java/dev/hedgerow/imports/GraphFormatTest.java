@@ -1,154 +1,246 @@
 package dev.hedgerow.imports;
 
-import dev.hedgerow.kernel.HedgerowException;
-import java.util.Arrays;
-import dev.hedgerow.harness.Scale;
-import java.util.SplittableRandom;
-import dev.hedgerow.harness.Seeds;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import dev.hedgerow.files.JsonLines;
-import dev.hedgerow.files.RowSource;
-import java.util.HashMap;
-import dev.hedgerow.kernel.ResourceAccount;
-import java.nio.charset.StandardCharsets;
-import java.io.OutputStream;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.util.LinkedHashMap;
-import dev.hedgerow.harness.Repository;
-import dev.hedgerow.kernel.DurableFiles;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.io.TempDir;
-import java.io.IOException;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.Row;
-import java.util.zip.GZIPOutputStream;
+import dev.hedgerow.files.RowSource;
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each file of {@code graphs/} has some files, and then the graph that they describe. */
 @Timeout(120)
 final class GraphFormatTest {
- private static final String GRAPH = "graph";
+    private static final String GRAPH = "graph";
 
- @TempDir Path folder;
+    @TempDir Path folder;
 
- static List<String> cases() { return DurableFiles.names(Repository.file("graphs/imports/src/test/resources/dev/hedgerow/imports/graphs")).stream().sorted().toList(); }
+    static List<String> cases() {
+        return DurableFiles.names(
+                        Repository.file(
+                                "graphs/imports/src/test/resources/dev/hedgerow/imports/graphs"))
+                .stream()
+                .sorted()
+                .toList();
+    }
 
- private static Map<String, String> parts(String name) throws IOException {
-  var parts = new LinkedHashMap<String, String>();
-  for (String part : Files.readString(Repository.file("graphs/imports/src/test/resources/dev/hedgerow/imports/graphs/" + name)).split("(?m)^=== ", -1)) {
-   if (!part.isEmpty()) { parts.put(part.substring(0, part.indexOf('\n')), part.substring(part.indexOf('\n') + 1)); }
-  }
-  return parts;
- }
+    private static Map<String, String> parts(String name) throws IOException {
+        var parts = new LinkedHashMap<String, String>();
+        for (String part :
+                Files.readString(
+                                Repository.file(
+                                        "graphs/imports/src/test/resources/dev/hedgerow/imports/graphs/"
+                                                + name))
+                        .split("(?m)^=== ", -1)) {
+            if (!part.isEmpty()) {
+                parts.put(
+                        part.substring(0, part.indexOf('\n')),
+                        part.substring(part.indexOf('\n') + 1));
+            }
+        }
+        return parts;
+    }
 
- private List<Path> write(Map<String, String> parts, boolean isPacked) throws IOException {
-  var files = new ArrayList<Path>();
-  for (var part : parts.entrySet()) {
-   if (!part.getKey().equals(GRAPH)) {
-    files.add(folder.resolve(part.getKey() + (isPacked ? ".gz" : "")));
-    try (OutputStream file = Files.newOutputStream(files.getLast()); OutputStream out = isPacked ? new GZIPOutputStream(file) : file) { out.write(part.getValue().getBytes(StandardCharsets.UTF_8)); }
-   }
-  }
-  return files;
- }
+    private List<Path> write(Map<String, String> parts, boolean isPacked) throws IOException {
+        var files = new ArrayList<Path>();
+        for (var part : parts.entrySet()) {
+            if (!part.getKey().equals(GRAPH)) {
+                files.add(folder.resolve(part.getKey() + (isPacked ? ".gz" : "")));
+                try (OutputStream file = Files.newOutputStream(files.getLast());
+                        OutputStream out = isPacked ? new GZIPOutputStream(file) : file) {
+                    out.write(part.getValue().getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        }
+        return files;
+    }
 
- private GraphRows read(GraphFormat format, List<Path> files) { return ResourceAccount.upTo(8 << 20).bind(() -> format.read(files, folder, InputFile.Progress.NONE)); }
+    private static String problems(HedgerowException e) {
+        return e.getMessage()
+                + e.violations().stream()
+                        .map(each -> " " + each.place() + ": " + each.problem())
+                        .collect(Collectors.joining());
+    }
 
- /** A line for each node, and one for each relationship with its ends. */
- private static String text(GraphRows graph) {
-  var nodes = new HashMap<Object, String>();
-  var edges = new ArrayList<Row.EdgeRow>();
-  try (RowSource rows = JsonLines.open(graph.rows())) {
-   for (Row row = rows.next().orElse(null); row != null; row = rows.next().orElse(null)) {
-    if (row instanceof Row.NodeRow node) { nodes.put(node.values().get("id"), "" + node.values().get("labels") + node.values().get("properties")); } else { edges.add((Row.EdgeRow) row); }
-   }
-  }
-  Stream<String> arrows = edges.stream().map(each -> "%s -%s%s-> %s".formatted(nodes.get(each.from().getFirst()), each.values().get("type"), each.values().get("properties"), nodes.get(each.to().getFirst())));
-  return Stream.concat(nodes.values().stream().sorted(), arrows.sorted()).map(line -> line.replace("\n", "\\n") + "\n").collect(Collectors.joining());
- }
+    private GraphRows read(GraphFormat format, List<Path> files) {
+        return ResourceAccount.upTo(8 << 20)
+                .bind(() -> format.read(files, folder, InputFile.Progress.NONE));
+    }
 
- @ParameterizedTest @MethodSource("cases")
- void filesBecomeTheGraphThatTheyDescribe(String name) throws IOException {
-  for (boolean isPacked : List.of(false, true)) {
-   List<Path> files = write(parts(name), isPacked);
-   String found = text(read(GraphFormat.of(files).orElseThrow(), files));
-   if (!isPacked && Boolean.getBoolean("gen")) Files.writeString(Repository.file("graphs/imports/src/test/resources/dev/hedgerow/imports/graphs/" + name), found, java.nio.file.StandardOpenOption.APPEND);
-   assertThat(found).isEqualTo(parts(name).get(GRAPH));
-  }
- }
+    /** A line for each node, and one for each relationship with its ends. */
+    private static String text(GraphRows graph) {
+        var nodes = new HashMap<Object, String>();
+        var edges = new ArrayList<Row.EdgeRow>();
+        try (RowSource rows = JsonLines.open(graph.rows())) {
+            for (Row row = rows.next().orElse(null); row != null; row = rows.next().orElse(null)) {
+                if (row instanceof Row.NodeRow node) {
+                    nodes.put(
+                            node.values().get("id"),
+                            "" + node.values().get("labels") + node.values().get("properties"));
+                } else {
+                    edges.add((Row.EdgeRow) row);
+                }
+            }
+        }
+        Stream<String> arrows =
+                edges.stream()
+                        .map(each ->
+                                "%s -%s%s-> %s"
+                                        .formatted(
+                                                nodes.get(each.from().getFirst()),
+                                                each.values().get("type"),
+                                                each.values().get("properties"),
+                                                nodes.get(each.to().getFirst())));
+        return Stream.concat(nodes.values().stream().sorted(), arrows.sorted())
+                .map(line -> line.replace("\n", "\\n") + "\n")
+                .collect(Collectors.joining());
+    }
 
- @ParameterizedTest @MethodSource("cases")
- void damagedFileIsReadOrRefusedWithFileAndLine(String name) throws IOException {
-  long seed = Seeds.next();
-  System.out.println("seed " + seed);
-  var random = new SplittableRandom(seed);
-  GraphFormat format = GraphFormat.of(write(parts(name), false)).orElseThrow();
-  for (int round = 0; round < Scale.of(1_000, 40); round++) {
-   List<Path> files = write(parts(name), round % 10 == 0);
-   Path file = files.get(random.nextInt(files.size()));
-   byte[] bytes = Files.readAllBytes(file);
-   if (bytes.length > 0) {
-    bytes[random.nextInt(bytes.length)] = (byte) "\"[]{}\n,|\\&# 9\0\u00ff".charAt(random.nextInt(15));
-    Files.write(file, random.nextBoolean() ? bytes : Arrays.copyOf(bytes, random.nextInt(bytes.length)));
-   }
-   try { var _ = text(read(format, files)); }
-   catch (HedgerowException e) { assertThat(e.getMessage()).as("seed %d", seed).containsPattern("\\w:[1-9][0-9]*: |Cannot unpack "); }
-  }
- }
+    @ParameterizedTest
+    @MethodSource("cases")
+    void filesBecomeTheGraphThatTheyDescribe(String name) throws IOException {
+        for (boolean isPacked : List.of(false, true)) {
+            List<Path> files = write(parts(name), isPacked);
+            String found = text(read(GraphFormat.of(files).orElseThrow(), files));
+            assertThat(found).isEqualTo(parts(name).get(GRAPH));
+        }
+    }
 
- @ParameterizedTest
- @CsvSource(delimiter = '~', quoteCharacter = '`', textBlock = """
-  a.gml  ~ graph [ node [ id 1 ]\\nnode [ id 1 ] ]                  ~ a.gml:2: an earlier node has the id '1' too
-  a.gml  ~ graph [ node [ id 1 ]\\nedge [ source 1 target 2 ] ]     ~ a.gml:2: no file has a node with the id '2'
-  a.gml  ~ graph [ node [ id 1 ]\\n                                 ~ a.gml:1: the file ends inside
-  a.json ~ {"nodes": [{"id": 1}],\\n"links": [{"source": 1,         ~ a.json:2:
-  a.txt  ~ 1 2\\n2 3\\n3                                            ~ a.txt:3: expected 2 fields, got 1
-  a.nt   ~ <a:a> <a:b> <a:c> .\\n<a:a> <a:b> "cut                   ~ a.nt:2: the line is no triple
-  a.nq   ~ <a:a> <a:b> <a:c> <a:d> .                                ~ a.nq:1: the file is N-Quads
-  """)
- void errorNamesFileAndLine(String name, String content, String error) throws IOException {
-  List<Path> files = write(Map.of(name, content.replace("\\n", "\n")), false);
-  assertThatThrownBy(() -> read(GraphFormat.of(files).orElseThrow(), files)).hasMessageContaining(error);
- }
+    @ParameterizedTest
+    @MethodSource("cases")
+    void damagedFileIsReadOrRefusedWithFileAndLine(String name) throws IOException {
+        long seed = Seeds.next();
+        System.out.println("seed " + seed);
+        var random = new SplittableRandom(seed);
+        GraphFormat format = GraphFormat.of(write(parts(name), false)).orElseThrow();
+        for (int round = 0; round < Scale.of(1_000, 40); round++) {
+            List<Path> files = write(parts(name), round % 10 == 0);
+            Path file = files.get(random.nextInt(files.size()));
+            byte[] bytes = Files.readAllBytes(file);
+            if (bytes.length > 0) {
+                bytes[random.nextInt(bytes.length)] =
+                        (byte) "\"[]{}\n,|\\&# 9\0\u00ff".charAt(random.nextInt(15));
+                Files.write(
+                        file,
+                        random.nextBoolean()
+                                ? bytes
+                                : Arrays.copyOf(bytes, random.nextInt(bytes.length)));
+            }
+            try {
+                var _ = text(read(format, files));
+            } catch (HedgerowException e) {
+                assertThat(problems(e))
+                        .as("seed %d", seed)
+                        .containsPattern("\\w:[1-9][0-9]*: |Cannot (read|unpack) .*\\.gz");
+            }
+        }
+    }
 
- @ParameterizedTest
- @CsvSource(delimiter = '~', textBlock = """
-  GML ~ graph [ node [ a " ~ x
-  GML ~ graph [ ~ a[
-  EDGE_LIST ~ 1 ~ 1
-  N_TRIPLES ~ <a:a> <a:b> " ~ x
-  NODE_LINK ~ {"nodes": [{"a": [ ~ 1,
-  NODE_LINK ~ {"a": ~ [
-  APOC_JSON ~ {"a": " ~ x
-  APOC_CSV ~ _id,_labels," ~ x
-  MCP_MEMORY ~ {"a": ~ [
-  LDBC ~ id ~ |
-  """)
- void endlessValueIsRefused(GraphFormat format, String start, String repeated) throws IOException {
-  List<Path> files = write(Map.of("a", start + repeated.repeat(6 << 20)), true);
-  assertThatThrownBy(() -> read(format, files)).isInstanceOf(HedgerowException.class).hasMessageContaining("a.gz");
- }
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    a.gml  ~ graph [ node [ id 1 ]\\nnode [ id 1 ] ]                  ~ a.gml:2: an earlier node has the id '1' too
+                    a.gml  ~ graph [ node [ id 1 ]\\nedge [ source 1 target 2 ] ]     ~ a.gml:2: no file has a node with the id '2'
+                    a.gml  ~ graph [ node [ id 1 ]\\n                                 ~ a.gml:1: the file ends inside
+                    a.json ~ {"nodes": [{"id": 1}],\\n"links": [{"source": 1,         ~ a.json:2:
+                    a.txt  ~ 1 2\\n2 3\\n3                                            ~ a.txt:3: expected 2 fields, got 1
+                    a.nt   ~ <a:a> <a:b> <a:c> .\\n<a:a> <a:b> "cut                   ~ a.nt:2: the line is no triple
+                    a.nq   ~ <a:a> <a:b> <a:c> <a:d> .                                ~ a.nq:1: the file is N-Quads
+                    """)
+    void errorNamesFileAndLine(String name, String content, String error) throws IOException {
+        List<Path> files = write(Map.of(name, content.replace("\\n", "\n")), false);
+        assertThatThrownBy(() -> read(GraphFormat.of(files).orElseThrow(), files))
+                .isInstanceOfSatisfying(
+                        HedgerowException.class, e -> assertThat(problems(e)).contains(error));
+    }
 
- @Test void nodesThatExceedTheMemoryAreCountedExactly() throws IOException {
-  Path file = folder.resolve("large.txt");
-  try (Writer out = Files.newBufferedWriter(file)) { for (int i = 0; i < 100_000; i++) { out.write(i + "\t" + (i + 1) + "\n"); } }
-  assertThat(read(GraphFormat.EDGE_LIST, List.of(file))).extracting(GraphRows::nodes, GraphRows::relationships).containsExactly(100_001L, 100_000L);
- }
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    GML ~ graph [ node [ a " ~ x
+                    GML ~ graph [ ~ a[
+                    EDGE_LIST ~ 1 ~ 1
+                    N_TRIPLES ~ <a:a> <a:b> " ~ x
+                    NODE_LINK ~ {"nodes": [{"a": [ ~ 1,
+                    NODE_LINK ~ {"a": ~ [
+                    APOC_JSON ~ {"a": " ~ x
+                    APOC_CSV ~ _id,_labels," ~ x
+                    MCP_MEMORY ~ {"a": ~ [
+                    LDBC ~ id ~ |
+                    """)
+    void endlessValueIsRefused(GraphFormat format, String start, String repeated)
+            throws IOException {
+        List<Path> files = write(Map.of("a", start + repeated.repeat(6 << 20)), true);
+        assertThatThrownBy(() -> read(format, files))
+                .isInstanceOf(HedgerowException.class)
+                .hasMessageContaining("a.gz");
+    }
 
- @Test void tablesStayTablesAndFormatsDoNotMix() throws IOException {
-  for (var table : Map.of("a.tsv", "1\t2\n3\t4\n", "a.csv", "Match (ID),type\n1,node\n", "a.jsonl", "{\"nodes\": [{\"id\": 1}]}\n", "a.json", "[{\"type\": \"node\", \"id\": 1}]").entrySet()) {
-   assertThat(GraphFormat.of(write(Map.ofEntries(table), false))).as(table.getKey()).isEmpty();
-  }
-  assertThatThrownBy(() -> GraphFormat.of(write(Map.of("a.gml", "graph [ ]", "b.csv", "a,b\n"), false))).hasMessageContaining("a.gml is GML");
- }
+    @Test
+    void nodesThatExceedTheMemoryAreCountedExactly() throws IOException {
+        Path file = folder.resolve("large.txt");
+        try (Writer out = Files.newBufferedWriter(file)) {
+            for (int i = 0; i < 100_000; i++) {
+                out.write(i + "\t" + (i + 1) + "\n");
+            }
+        }
+        assertThat(read(GraphFormat.EDGE_LIST, List.of(file)))
+                .extracting(GraphRows::nodes, GraphRows::relationships)
+                .containsExactly(100_001L, 100_000L);
+    }
+
+    @Test
+    void tablesStayTablesAndFormatsDoNotMix() throws IOException {
+        for (var table :
+                Map.of(
+                                "a.tsv",
+                                "1\t2\n3\t4\n",
+                                "a.csv",
+                                "Match (ID),type\n1,node\n",
+                                "a.jsonl",
+                                "{\"nodes\": [{\"id\": 1}]}\n",
+                                "a.json",
+                                "[{\"type\": \"node\", \"id\": 1}]")
+                        .entrySet()) {
+            assertThat(GraphFormat.of(write(Map.ofEntries(table), false)))
+                    .as(table.getKey())
+                    .isEmpty();
+        }
+        assertThatThrownBy(() ->
+                        GraphFormat.of(
+                                write(Map.of("a.gml", "graph [ ]", "b.csv", "a,b\n"), false)))
+                .hasMessageContaining("a.gml is GML");
+    }
 }
