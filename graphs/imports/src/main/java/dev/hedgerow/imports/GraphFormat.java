@@ -238,9 +238,7 @@ public enum GraphFormat {
                     statement.line()
                             + (e.context().get("line") instanceof Integer own ? own - 1 : 0);
             throw file.invalid(
-                    line,
-                    String.valueOf(e.getMessage())
-                            .replaceFirst("^[0-9]+:[0-9]+: ", ""));
+                    line, String.valueOf(e.getMessage()).replaceFirst("^[0-9]+:[0-9]+: ", ""));
         }
     }
 }

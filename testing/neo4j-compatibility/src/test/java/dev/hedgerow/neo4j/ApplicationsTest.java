@@ -1,7 +1,5 @@
 package dev.hedgerow.neo4j;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.neo4j.driver.Driver;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -45,7 +45,10 @@ final class ApplicationsTest {
     static void start() {
         node =
                 new BoltNode(
-                        folder, "--bolt-origins", "http://localhost:8080", "--embedding-models",
+                        folder,
+                        "--bolt-origins",
+                        "http://localhost:8080",
+                        "--embedding-models",
                         "Xenova/all-MiniLM-L6-v2",
                         "--embedding-hub",
                         System.getenv().getOrDefault("HF_ENDPOINT", "https://huggingface.co"));
@@ -86,7 +89,9 @@ final class ApplicationsTest {
         python("langchain", "with_driver.py", "neo4j");
     }
 
-    @ParameterizedTest @ValueSource(strings = {"driver", "browser", "graphql"}) void javaScriptWorks(String script) throws IOException, InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {"driver", "browser", "graphql"})
+    void javaScriptWorks(String script) throws IOException, InterruptedException {
         assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
         run(node.graph(script), "node", "js/%s.js".formatted(script));
     }

@@ -115,19 +115,32 @@ public final class ImportCommand {
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            List<InputFile> inputs = inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar);
-Optional<GraphFormat> format = GraphFormat.of(inputs.stream().map(InputFile::path).toList());
+            List<InputFile> inputs =
+                    inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar);
+            Optional<GraphFormat> format =
+                    GraphFormat.of(inputs.stream().map(InputFile::path).toList());
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
-            var context = new ImportContext(session, graphAddress, format.isPresent() ? inputs : fileOptions.apply(inputs), rules, bar);
-            if (format.isPresent()) { return graph(context, format.get(), exists, hasOptions); }
-return exists ? new GraphUpdate(context).run(folder.path()) : new GraphCreation(context).run(folder.path());
+            var context =
+                    new ImportContext(
+                            session,
+                            graphAddress,
+                            format.isPresent() ? inputs : fileOptions.apply(inputs),
+                            rules,
+                            bar);
+            if (format.isPresent()) {
+                return graph(context, format.get(), exists, hasOptions);
+            }
+            return exists
+                    ? new GraphUpdate(context).run(folder.path())
+                    : new GraphCreation(context).run(folder.path());
         }
     }
 
-    private static int graph(ImportContext context, GraphFormat format, boolean exists, boolean hasOptions)
+    private static int graph(
+            ImportContext context, GraphFormat format, boolean exists, boolean hasOptions)
             throws IOException {
         List<Path> paths = context.files().stream().map(InputFile::path).toList();
-        
+
         if (hasOptions
                 || context.files().stream()
                         .anyMatch(file -> !file.targets().isEmpty() || !file.leftOut().isEmpty())) {

@@ -41,14 +41,14 @@ final class StringParts {
                 "For each match, a list of it and its groups.",
                 StringParts::groups);
         registry.add(
-                "apoc.text.format(template: STRING, values: LIST): STRING", "Formats as Java's `String.format` does, in English.",
+                "apoc.text.format(template: STRING, values: LIST): STRING",
+                "Formats as Java's `String.format` does, in English.",
                 (c, a) ->
                         a[0] == null
                                 ? null
                                 : format(
                                         text(NAME, a[0]),
                                         a[1] == null ? List.of() : list(NAME, a[1]),
-                                        
                                         c.budget()));
     }
 

@@ -234,7 +234,7 @@ final class Traversal {
         long maxLevel = options.limit("maxLevel", -1);
         long limit = options.limit("limit", -1);
         boolean hasEndLabels = !labelSteps.stream().allMatch(Filter::returnsAll);
-var found = new ArrayList<Branch>();
+        var found = new ArrayList<Branch>();
         var pending = new ArrayDeque<Branch>();
         starts.forEach(each -> pending.add(new Branch(each, null, null, 0)));
         while (!pending.isEmpty() && found.size() < limit) {
@@ -246,7 +246,11 @@ var found = new ArrayList<Branch>();
                 continue;
             }
             boolean isDeep = branch.length() >= minLevel;
-if (isDeep && (!hasEndLabels || (isFiltered && labels.isEnd(node))) && (nodes.returnsAll() || (isFiltered && nodes.isEnd(node)))) { found.add(branch); }
+            if (isDeep
+                    && (!hasEndLabels || (isFiltered && labels.isEnd(node)))
+                    && (nodes.returnsAll() || (isFiltered && nodes.isEnd(node)))) {
+                found.add(branch);
+            }
             if (branch.length() < maxLevel
                     && !(isFiltered && isDeep && (labels.stopsAt(node) || nodes.stopsAt(node)))) {
                 for (Adjacency.Hop hop : hops(branch.length()).of(node)) {

@@ -81,8 +81,7 @@ final class Utilities {
                                     what,
                                     values.isEmpty()
                                             ? message
-                                            : StringParts.format(
-                                                    message, values, budget)));
+                                            : StringParts.format(message, values, budget)));
         }
         return true;
     }

@@ -205,9 +205,13 @@ public final class TypeRowCodec {
                         .columns();
         if (columns.rule().isPresent()) {
             LabelRule rule = columns.rule().get();
-String values = "values %s in the %s".formatted(taken.from(1).elements(), rule);
-// neomodel recognizes a duplicate by these words
-return rule.isOfNodes() ? values : "%s (one already exists with type `%s` and property `%s`)".formatted(values, rule.label(), String.join("`, `", rule.properties()));
+            String values = "values %s in the %s".formatted(taken.from(1).elements(), rule);
+            // neomodel recognizes a duplicate by these words
+            return rule.isOfNodes()
+                    ? values
+                    : "%s (one already exists with type `%s` and property `%s`)"
+                            .formatted(
+                                    values, rule.label(), String.join("`, `", rule.properties()));
         }
         var text = new StringJoiner(" and ");
         int at = 1;

@@ -73,12 +73,19 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
 
     /** A token has no line break. */
     static byte[] encode(Login login) {
-        return (login.hidesWarnings() + "\n" + login.isLegacy() + "\n" + login.token() + "\n" + login.user())
+        return (login.hidesWarnings()
+                        + "\n"
+                        + login.isLegacy()
+                        + "\n"
+                        + login.token()
+                        + "\n"
+                        + login.user())
                 .getBytes(StandardCharsets.UTF_8);
     }
 
     Login login() {
         String[] parts = new String(body, StandardCharsets.UTF_8).split("\n", 4);
-        return new Login(parts[3], parts[2], Boolean.parseBoolean(parts[0]), Boolean.parseBoolean(parts[1]));
+        return new Login(
+                parts[3], parts[2], Boolean.parseBoolean(parts[0]), Boolean.parseBoolean(parts[1]));
     }
 }

@@ -29,9 +29,9 @@ import java.util.function.Consumer;
 final class Connection extends ByteToMessageDecoder implements Link {
     private static final int MAGIC = 0x6060B017;
     private static final int PROPOSALS = 4;
-    
-/** The newest first. Tools for web pages bundle drivers of 4.4. */
-private static final int[] VERSIONS = {54, 53, 52, 51, 50, 44};
+
+    /** The newest first. Tools for web pages bundle drivers of 4.4. */
+    private static final int[] VERSIONS = {54, 53, 52, 51, 50, 44};
 
     private final Channel channel;
     private final Session.Context context;
@@ -130,13 +130,19 @@ private static final int[] VERSIONS = {54, 53, 52, 51, 50, 44};
         for (int i = 0; i < PROPOSALS; i++) {
             int proposal = in.readInt();
             int newest = proposal >> 8 & 0xFF;
-for (int each : VERSIONS) {
- if (chosen < 0 && each / 10 == (proposal & 0xFF) && each % 10 <= newest && each % 10 >= newest - (proposal >> 16 & 0xFF)) { chosen = each; }
-}
+            for (int each : VERSIONS) {
+                if (chosen < 0
+                        && each / 10 == (proposal & 0xFF)
+                        && each % 10 <= newest
+                        && each % 10 >= newest - (proposal >> 16 & 0xFF)) {
+                    chosen = each;
+                }
+            }
         }
         version = chosen;
         ChannelFuture answer =
-                channel.writeAndFlush(Unpooled.copyInt(chosen < 0 ? 0 : (chosen % 10) << 8 | (chosen / 10)));
+                channel.writeAndFlush(
+                        Unpooled.copyInt(chosen < 0 ? 0 : (chosen % 10) << 8 | (chosen / 10)));
         if (chosen < 0) {
             var _ = answer.addListener(ChannelFutureListener.CLOSE);
         }

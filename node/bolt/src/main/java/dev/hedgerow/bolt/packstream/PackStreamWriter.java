@@ -47,7 +47,8 @@ public final class PackStreamWriter {
     /** The position of the header of the open chunk; negative between messages. */
     private int chunk = -1;
 
-    private boolean isPartlySent; private boolean omitsElementIds;
+    private boolean isPartlySent;
+    private boolean omitsElementIds;
 
     /**
      * @param sink gets whole chunks, and can block
@@ -57,9 +58,11 @@ public final class PackStreamWriter {
     }
 
     /** Bolt 4.4 has no element ids, which are the last fields of nodes and relationships. */
-public void omitElementIds(boolean omits) { omitsElementIds = omits; }
+    public void omitElementIds(boolean omits) {
+        omitsElementIds = omits;
+    }
 
-/** Writes a message. If that fails, none of it is sent, unless {@link #isBroken}. */
+    /** Writes a message. If that fails, none of it is sent, unless {@link #isBroken}. */
     public void message(int tag, @Nullable Object... fields) {
         room();
         isPartlySent = false;
@@ -150,9 +153,17 @@ public void omitElementIds(boolean omits) { omitsElementIds = omits; }
     }
 
     private void structure(int tag, @Nullable Object... fields) {
-int ids = tag == Markers.RELATIONSHIP ? 3 : tag == Markers.NODE || tag == Markers.UNBOUND_RELATIONSHIP ? 1 : 0;
-int count = fields.length - (omitsElementIds ? ids : 0);
-marker(Markers.STRUCTURE + count); out.put((byte) tag); for (int i = 0; i < count; i++) { value(fields[i]); } }
+        int ids =
+                tag == Markers.RELATIONSHIP
+                        ? 3
+                        : tag == Markers.NODE || tag == Markers.UNBOUND_RELATIONSHIP ? 1 : 0;
+        int count = fields.length - (omitsElementIds ? ids : 0);
+        marker(Markers.STRUCTURE + count);
+        out.put((byte) tag);
+        for (int i = 0; i < count; i++) {
+            value(fields[i]);
+        }
+    }
 
     private void value(@Nullable Object value) {
         switch (value) {

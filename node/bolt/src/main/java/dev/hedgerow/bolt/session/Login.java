@@ -21,7 +21,10 @@ public record Login(String user, String token, boolean hidesWarnings, boolean is
      * @throws HedgerowException UNAUTHENTICATED without a token
      */
     static Login of(
-            Options authentication, Optional<Supplier<String>> anonymous, boolean hidesWarnings, boolean isLegacy) {
+            Options authentication,
+            Optional<Supplier<String>> anonymous,
+            boolean hidesWarnings,
+            boolean isLegacy) {
         Optional<String> token =
                 authentication
                         .string("scheme")
@@ -37,7 +40,9 @@ public record Login(String user, String token, boolean hidesWarnings, boolean is
                         HedgerowException.of(
                                 Failure.UNAUTHENTICATED,
                                 "The connection has no access token. Send one as the password, for example that in the file 'token' of the node's data directory.")),
-                hidesWarnings, isLegacy); }
+                hidesWarnings,
+                isLegacy);
+    }
 
     /**
      * Whether the options of a request filter out warnings of the category {@code UNRECOGNIZED},

@@ -224,7 +224,9 @@ public final class Session implements Runnable {
         }
     }
 
-    /** Bolt 4.4 and 5.0 have the credentials in {@code HELLO}, and later versions in {@code LOGON}. */
+    /**
+     * Bolt 4.4 and 5.0 have the credentials in {@code HELLO}, and later versions in {@code LOGON}.
+     */
     private void greet(Request request) {
         if (request.kind() != (hello == null ? Request.Kind.HELLO : Request.Kind.LOGON)
                 || !(client instanceof Client.Driver driver)) {
@@ -233,23 +235,28 @@ public final class Session implements Runnable {
         }
         Options first = hello == null ? request.options() : hello;
         boolean isLegacy = driver.version().getAsInt() < 50;
-if (isLegacy && !first.strings("patch_bolt").orElse(List.of()).contains("utc")) {
- throw Status.violation("Bolt 4.4 needs its patch for times in UTC. Use the newest driver of 4.4, or a later one.");
-}
-if (hello != null || driver.version().getAsInt() <= 50) {
+        if (isLegacy && !first.strings("patch_bolt").orElse(List.of()).contains("utc")) {
+            throw Status.violation(
+                    "Bolt 4.4 needs its patch for times in UTC. Use the newest driver of 4.4, or a later one.");
+        }
+        if (hello != null || driver.version().getAsInt() <= 50) {
             logOn(
                     Login.of(
                             request.options(),
                             context.settings()
                                     .anonymous()
                                     .filter(_ -> !driver.isWebPage().getAsBoolean()),
-                            Login.hidesWarnings(first, false), isLegacy));
+                            Login.hidesWarnings(first, false),
+                            isLegacy));
         }
         wire.success(
                 hello != null
                         ? Map.of()
                         : Map.of(
-                                "server", agent(), "patch_bolt", isLegacy ? List.of("utc") : List.of(),
+                                "server",
+                                agent(),
+                                "patch_bolt",
+                                isLegacy ? List.of("utc") : List.of(),
                                 "connection_id",
                                 "bolt-" + new Ids(context.environment()).body(),
                                 "hints",
@@ -271,7 +278,9 @@ if (hello != null || driver.version().getAsInt() <= 50) {
 
     private void logOn(Login user) {
         account.belongTo(principal(user));
-        login = user; wire.omitElementIds(user.isLegacy()); }
+        login = user;
+        wire.omitElementIds(user.isLegacy());
+    }
 
     private Principal principal(Login user) {
         return context.core().accessTokens().caller(user.token());

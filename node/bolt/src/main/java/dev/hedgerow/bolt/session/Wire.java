@@ -206,9 +206,11 @@ final class Wire {
         }
     }
 
-    void omitElementIds(boolean omits) { out.omitElementIds(omits); }
+    void omitElementIds(boolean omits) {
+        out.omitElementIds(omits);
+    }
 
-void flush() {
+    void flush() {
         out.flush();
     }
 

@@ -99,22 +99,33 @@ final class BoltClusterTest {
     }
 
     /** More statements wait than the members have requests in flight to each other. */
-    @Test void everyMemberListsAndTerminatesTheTransactionsOfAll() {
- List<Driver> direct = List.of(driver("bolt", 0), driver("bolt", 1), driver("bolt", 2));
- rows(direct.getFirst(), "CREATE DATABASE other");
- String writers = "SHOW TRANSACTIONS YIELD database, transactionId AS id, activeLockCount AS locks WHERE locks > 0 ";
- for (int i = 0; i < direct.size(); i++) {
-  try (Session session = direct.get(i).session(); Transaction open = session.beginTransaction()) {
-   rows(open, "USE other " + INCREMENT);
+    @Test
+    void everyMemberListsAndTerminatesTheTransactionsOfAll() {
+        List<Driver> direct = List.of(driver("bolt", 0), driver("bolt", 1), driver("bolt", 2));
+        rows(direct.getFirst(), "CREATE DATABASE other");
+        String writers =
+                "SHOW TRANSACTIONS YIELD database, transactionId AS id, activeLockCount AS locks WHERE locks > 0 ";
+        for (int i = 0; i < direct.size(); i++) {
+            try (Session session = direct.get(i).session();
+                    Transaction open = session.beginTransaction()) {
+                rows(open, "USE other " + INCREMENT);
 
-   assertThat(direct).allSatisfy(each -> assertThat(rows(each, writers + "RETURN database")).isEqualTo("[[\"other\"]]"));
-   assertThat(rows(direct.get((i + 1) % 3), writers + "TERMINATE TRANSACTION id YIELD message RETURN message")).contains("terminated");
-   assertThat(code(open::commit)).isEqualTo("ClientError.Transaction.Terminated");
-  }
- }
-}
+                assertThat(direct)
+                        .allSatisfy(each ->
+                                assertThat(rows(each, writers + "RETURN database"))
+                                        .isEqualTo("[[\"other\"]]"));
+                assertThat(
+                                rows(
+                                        direct.get((i + 1) % 3),
+                                        writers
+                                                + "TERMINATE TRANSACTION id YIELD message RETURN message"))
+                        .contains("terminated");
+                assertThat(code(open::commit)).isEqualTo("ClientError.Transaction.Terminated");
+            }
+        }
+    }
 
-private static void incrementWithoutRetries(List<Driver> direct) throws Exception {
+    private static void incrementWithoutRetries(List<Driver> direct) throws Exception {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Callable<Object>> clients =
                     IntStream.range(0, 60)

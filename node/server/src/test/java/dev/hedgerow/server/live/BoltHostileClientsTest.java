@@ -109,7 +109,8 @@ final class BoltHostileClientsTest {
     void handshakeChoosesTheNewestCommonVersion() throws IOException {
         openPort(10, LONG);
         for (Map.Entry<Integer, Integer> versions :
-                Map.of(0x080805, 0x0405, 0x0005, 0x0005, 0x010805, 0, 0x020404, 0x0404, 0x0304, 0).entrySet()) {
+                Map.of(0x080805, 0x0405, 0x0005, 0x0005, 0x010805, 0, 0x020404, 0x0404, 0x0304, 0)
+                        .entrySet()) {
             try (var client = new BoltSocket(port)) {
                 assertThat(client.handshake(versions.getKey())).isEqualTo(versions.getValue());
             }

@@ -184,13 +184,22 @@ final class FeatureModelTest {
         String values =
                 "{k: '%s', mail: '%s', name: '%s', v: %d, text: '%s'}"
                         .formatted(k, next.mail(), next.name(), next.v(), LARGE);
-        String change = (choice < 2? "MERGE (p:P %s) MERGE (p)-[:Knows]->(p)".formatted(values)
-                                        : match + "SET p += " + values);
-JsonNode written = run(branch, switch (random.nextInt(3)) {
- case 0 -> "CALL apoc.cypher.doIt(\"%s RETURN p\", {}) YIELD value RETURN elementId(value.p)".formatted(change);
- case 1 -> "CALL apoc.periodic.iterate('RETURN 1 AS i', \"%s\", {}) YIELD failedBatches WHERE failedBatches = 0 %s RETURN elementId(p)".formatted(change, match);
- default -> change + " RETURN elementId(p)";
-});
+        String change =
+                (choice < 2
+                        ? "MERGE (p:P %s) MERGE (p)-[:Knows]->(p)".formatted(values)
+                        : match + "SET p += " + values);
+        JsonNode written =
+                run(
+                        branch,
+                        switch (random.nextInt(3)) {
+                            case 0 ->
+                                    "CALL apoc.cypher.doIt(\"%s RETURN p\", {}) YIELD value RETURN elementId(value.p)"
+                                            .formatted(change);
+                            case 1 ->
+                                    "CALL apoc.periodic.iterate('RETURN 1 AS i', \"%s\", {}) YIELD failedBatches WHERE failedBatches = 0 %s RETURN elementId(p)"
+                                            .formatted(change, match);
+                            default -> change + " RETURN elementId(p)";
+                        });
         String key = isOpen ? written.at("/rows/0/0").asString() : k;
         known.computeIfAbsent(k, _ -> new ArrayList<>(List.of(key)))
                 .addAll(List.of(next.mail(), next.name()));

@@ -103,28 +103,61 @@ class ImportTest {
         }
     }
 
-private static LiveServer.Answer propose(LiveServer server, String script) {
- server.ask(server.token(), "PUT", IMPORT + "/files/a.cypher", script);
- return server.post(IMPORT + "/proposal", Map.of());
-}
+    private static LiveServer.Answer propose(LiveServer server, String script) {
+        server.ask(server.token(), "PUT", IMPORT + "/files/a.cypher", script);
+        return server.post(IMPORT + "/proposal", Map.of());
+    }
 
-@Test void scriptBecomesOneCommitOrNoGraph() throws IOException {
- try (var server = new LiveServer(folder)) {
-  server.post("/v1/graphs", Map.of("name", "other"));
-  String start = "CREATE CONSTRAINT ON (a:A) ASSERT a.k IS UNIQUE;\nCREATE (:A:B {k: 1})-[:R {t: 'a;b'}]->(:A {k: 2});\n";
-  for (String refused : List.of("CREATE (:A {k: 1})", "USE other CREATE ()", "USE script RETURN 1", "DROP DATABASE other", "CREATE DATABASE x", "SHOW DATABASES", "CREATE USER a SET PASSWORD 'b'",
-    "LOAD CSV FROM 'file:///a.cypher' AS r RETURN r", "CALL apoc.cypher.run('CALL apoc.load.json(\"a\")', {})", ":use other", ":begin\nCREATE ()", "CREATE ({a: 'cut")) {
-   assertThat(propose(server, start + refused).body()).as(refused).contains("rows_invalid", "a.cypher:3");
-   assertThat(server.post(IMPORT + "/load", Map.of("graph", "g", "create", true)).code()).isEqualTo("not_found");
-  }
-  assertThat(server.get("/v1/graphs").json().get("graphs").findValuesAsString("name")).containsExactly("other");
+    @Test
+    void scriptBecomesOneCommitOrNoGraph() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.post("/v1/graphs", Map.of("name", "other"));
+            String start =
+                    "CREATE CONSTRAINT ON (a:A) ASSERT a.k IS UNIQUE;\nCREATE (:A:B {k: 1})-[:R {t: 'a;b'}]->(:A {k: 2});\n";
+            for (String refused :
+                    List.of(
+                            "CREATE (:A {k: 1})",
+                            "USE other CREATE ()",
+                            "USE script RETURN 1",
+                            "DROP DATABASE other",
+                            "CREATE DATABASE x",
+                            "SHOW DATABASES",
+                            "CREATE USER a SET PASSWORD 'b'",
+                            "LOAD CSV FROM 'file:///a.cypher' AS r RETURN r",
+                            "CALL apoc.cypher.run('CALL apoc.load.json(\"a\")', {})",
+                            ":use other",
+                            ":begin\nCREATE ()",
+                            "CREATE ({a: 'cut")) {
+                assertThat(propose(server, start + refused).body())
+                        .as(refused)
+                        .contains("rows_invalid", "a.cypher:3");
+                assertThat(
+                                server.post(IMPORT + "/load", Map.of("graph", "g", "create", true))
+                                        .code())
+                        .isEqualTo("not_found");
+            }
+            assertThat(server.get("/v1/graphs").json().get("graphs").findValuesAsString("name"))
+                    .containsExactly("other");
 
-  assertThat(propose(server, start).json().at("/graph/labels").toString()).isEqualTo("{\"A\":2,\"B\":1}");
-  server.post(IMPORT + "/load", Map.of("graph", "g", "create", true));
+            assertThat(propose(server, start).json().at("/graph/labels").toString())
+                    .isEqualTo("{\"A\":2,\"B\":1}");
+            server.post(IMPORT + "/load", Map.of("graph", "g", "create", true));
 
-  assertThat(server.post("/v1/graphs/g/query", Map.of("cypher", "MATCH (:B)-[r]->(a) RETURN r.t, a.k")).json().get("rows").toString()).isEqualTo("[[\"a;b\",2]]");
-  assertThat(server.post("/v1/graphs/g/query", Map.of("cypher", "CREATE (:A {k: 2})")).code()).isEqualTo("rows_invalid");
-  assertThat(uploads(server)).isEmpty();
- }
-}
+            assertThat(
+                            server.post(
+                                            "/v1/graphs/g/query",
+                                            Map.of("cypher", "MATCH (:B)-[r]->(a) RETURN r.t, a.k"))
+                                    .json()
+                                    .get("rows")
+                                    .toString())
+                    .isEqualTo("[[\"a;b\",2]]");
+            assertThat(
+                            server.post(
+                                            "/v1/graphs/g/query",
+                                            Map.of("cypher", "CREATE (:A {k: 2})"))
+                                    .code())
+                    .isEqualTo("rows_invalid");
+            assertThat(uploads(server)).isEmpty();
+        }
+    }
 }

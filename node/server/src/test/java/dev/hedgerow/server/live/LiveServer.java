@@ -1,6 +1,5 @@
 package dev.hedgerow.server.live;
 
-import java.util.function.Supplier;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
 import dev.hedgerow.bolt.BoltLimits;
@@ -52,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.jspecify.annotations.Nullable;

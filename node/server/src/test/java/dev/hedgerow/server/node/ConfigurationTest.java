@@ -1,6 +1,5 @@
 package dev.hedgerow.server.node;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -165,10 +165,20 @@ class ConfigurationTest {
                                 .hasMessageContaining(problem));
     }
 
-@Test void boltIsAnonymousOnlyOnLoopbackAndOriginsHaveNoPath() {
- assertThat(read("--bolt-anonymous", "true", "--bolt-origins", "http://a:1,https://b").listening().bolt()).contains(new NodeConfiguration.Bolt(7687, false, Set.of("http://a:1", "https://b"), true));
- assertThatThrownBy(() -> read("--bolt-anonymous", "true", "--bind", "0.0.0.0", "--insecure", "true")).hasMessageContaining("all rights");
- assertThatThrownBy(() -> read("--bolt-origins", "http://a/")).hasMessageContaining("origins");
- assertThatThrownBy(() -> read("--bolt-origins", "*")).hasMessageContaining("origins");
-}
+    @Test
+    void boltIsAnonymousOnlyOnLoopbackAndOriginsHaveNoPath() {
+        assertThat(
+                        read("--bolt-anonymous", "true", "--bolt-origins", "http://a:1,https://b")
+                                .listening()
+                                .bolt())
+                .contains(
+                        new NodeConfiguration.Bolt(
+                                7687, false, Set.of("http://a:1", "https://b"), true));
+        assertThatThrownBy(() ->
+                        read("--bolt-anonymous", "true", "--bind", "0.0.0.0", "--insecure", "true"))
+                .hasMessageContaining("all rights");
+        assertThatThrownBy(() -> read("--bolt-origins", "http://a/"))
+                .hasMessageContaining("origins");
+        assertThatThrownBy(() -> read("--bolt-origins", "*")).hasMessageContaining("origins");
+    }
 }
