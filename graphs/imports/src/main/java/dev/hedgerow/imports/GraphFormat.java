@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,7 +57,7 @@ public enum GraphFormat {
     MCP_MEMORY(
             "the file of the MCP memory server",
             "",
-            "\\{\\s*+\"type\": ?\"(?:entity\",[^\\n]*\"entityType\"|relation\",[^\\n]*\"relationType\")",
+            "\\{\\s*+(?:\"type\": ?\"(?:entity|relation)\",[^\\n]*\"(?:entity|relation)Type\"|\"name\":[^\\n]*\"entityType\":[^\\n]*\"observations\":)",
             JsonGraphs::memory),
     KUZU("an export of Kuzu or LadybugDB", "", "(?!)", KuzuExport::read),
     LDBC("the CSV of LDBC SNB", "", "(?:\\w++\\|){0,3}\\w++\\.id\\|\\w++\\.id\\b", Ldbc::read),
@@ -77,6 +78,10 @@ public enum GraphFormat {
             "edgelist edges ncol",
             "(?!%%Matrix)(?:(?:[#%](?=[ \\r#%\\n])[^\\n]*+\\s*+)(?:[#%][^\\n]*+\\s*+)*+[0-9]++[ \\t]++[0-9]++[-+.eE0-9 \\t]*+\\r?(?:\\n|\\z)|(?:[ \\t]*+[0-9]++[ \\t]++[0-9]++(?:[ \\t]++[-+.eE0-9]++){0,2}+[ \\t]*+\\r?(?:\\n|\\z)){2}|\\S++ \\S++ \\{(?:'|}))",
             EdgeLists::read);
+
+    private static final Pattern UNNAMED_CONSTRAINT =
+            Pattern.compile(
+                    "(?is)(CREATE|DROP) CONSTRAINT\\s++ON\\s*+(\\(\\s*+(\\w++)[^()]*+\\)\\s*+ASSERT\\b.*)");
 
     private final String title;
     private final String extensions;
@@ -195,14 +200,16 @@ public enum GraphFormat {
      * @param runner throws CYPHER_INVALID and the like, which get the file and line
      */
     public static void statements(Path path, InputFile.Progress progress, Consumer<String> runner) {
-        var file = new GraphFile(path, progress);
+        var file = new GraphFile(path, InputFile.Progress.NONE);
         file.text(input -> {
             var script = new CypherScript(input);
             long begun = 0;
+            long count = 0;
             for (var next = script.next(); next.isPresent(); next = script.next()) {
                 CypherScript.Statement statement = next.get();
                 if (!statement.isCommand()) {
                     run(file, statement, runner);
+                    progress.read("statements of " + file.name(), ++count, 0);
                 } else if (statement.text().equals(begun == 0 ? ":begin" : ":commit")) {
                     begun = begun == 0 ? statement.line() : 0;
                 } else {
@@ -217,16 +224,34 @@ public enum GraphFormat {
         });
     }
 
+    /** Neo4j 3 drops a constraint by its definition, so the name follows from that. */
+    private static String named(String statement) {
+        Matcher old = UNNAMED_CONSTRAINT.matcher(statement);
+        if (!old.matches()) {
+            return statement;
+        }
+        String name =
+                "constraint_%08x"
+                        .formatted(
+                                old.group(2)
+                                        .replace(old.group(3) + ".", "")
+                                        .replaceFirst(old.group(3), "")
+                                        .replaceAll("[\\s`();]", "")
+                                        .hashCode());
+        return old.group(1).matches("(?i)DROP")
+                ? "DROP CONSTRAINT " + name
+                : "CREATE CONSTRAINT %s IF NOT EXISTS ON %s".formatted(name, old.group(2));
+    }
+
     private static void run(
             GraphFile file, CypherScript.Statement statement, Consumer<String> runner) {
         String text =
-                statement
-                        .text()
+                named(statement.text())
                         .replaceFirst(
                                 "(?is)^(CREATE CONSTRAINT\\s[^(]{0,300}?)\\bON(\\s*+\\([^()]*+\\)\\s*+)ASSERT\\b",
                                 "$1FOR$2REQUIRE")
                         .replaceFirst(
-                                "(?i)^CREATE INDEX\\s++ON\\s*+:\\s*+(\\w++)\\s*+\\(\\s*+(\\w++)\\s*+\\)",
+                                "(?i)^CREATE INDEX\\s++ON\\s*+:\\s*+(\\w++|`[^`]++`)\\s*+\\(\\s*+(\\w++|`[^`]++`)\\s*+\\)",
                                 "CREATE INDEX IF NOT EXISTS FOR (n:$1) ON (n.$2)");
         try {
             runner.accept(text);

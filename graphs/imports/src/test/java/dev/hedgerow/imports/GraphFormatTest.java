@@ -222,6 +222,25 @@ final class GraphFormatTest {
     }
 
     @Test
+    void constraintOfNeo4j3IsDroppedByItsDefinition() throws IOException {
+        var statements = new ArrayList<String>();
+        GraphFormat.statements(
+                write(
+                                Map.of(
+                                        "a.cypher",
+                                        "CREATE CONSTRAINT ON (n:`A b`) ASSERT n.id IS UNIQUE;\nDROP CONSTRAINT ON (node:`A b`) ASSERT (node.id) IS UNIQUE;"),
+                                false)
+                        .getFirst(),
+                InputFile.Progress.NONE,
+                statements::add);
+        String name = statements.getLast().substring("DROP CONSTRAINT ".length());
+        assertThat(statements.getFirst())
+                .isEqualTo(
+                        "CREATE CONSTRAINT %s IF NOT EXISTS FOR (n:`A b`) REQUIRE n.id IS UNIQUE",
+                        name);
+    }
+
+    @Test
     void tablesStayTablesAndFormatsDoNotMix() throws IOException {
         for (var table :
                 Map.of(

@@ -39,7 +39,7 @@ final class Exports {
         CSV("delim", "quotes"),
         JSON("jsonFormat"),
         GRAPHML("useTypes"),
-        CYPHER("format");
+        CYPHER("format", "streamStatements");
 
         private final String options;
 
@@ -129,7 +129,9 @@ final class Exports {
                 call.options(
                         file + 1,
                         (STREAM + (file == 1 ? " params " : " ") + format.options).split(" ", -1));
-        if (call.value(file) != null || !options.get(Boolean.class, STREAM, false)) {
+        if (call.value(file) != null
+                || !(options.get(Boolean.class, STREAM, false)
+                        || options.get(Boolean.class, "streamStatements", false))) {
             throw call.failure(
                     "It writes no files. Pass null and {stream: true}, or use 'hedgerow export'.");
         }

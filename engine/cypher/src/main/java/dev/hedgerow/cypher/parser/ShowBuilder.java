@@ -13,6 +13,7 @@ import dev.hedgerow.cypher.procedure.DbmsProcedures;
 import dev.hedgerow.cypher.procedure.ShowProcedures;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ComposableCommandClausesContext;
@@ -48,8 +49,9 @@ final class ShowBuilder {
 
     List<Clause> show(ComposableCommandClausesContext context, boolean isLast) {
         ComposableShowCommandClausesContext show = context.composableShowCommandClauses();
-        return switch ((show == null ? context.terminateCommand() : show)
-                .getRuleContext(ParserRuleContext.class, 0)) {
+        ParserRuleContext command =
+                Objects.<ParserRuleContext>requireNonNullElseGet(show, context::terminateCommand);
+        return switch (command.getRuleContext(ParserRuleContext.class, 0)) {
             case ShowDatabaseContext databases -> databases(databases, isLast);
             case ShowCurrentUserContext user ->
                     listing(DbmsProcedures.CURRENT_USER, "ALL", user, isLast);

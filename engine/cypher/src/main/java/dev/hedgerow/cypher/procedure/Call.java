@@ -167,8 +167,8 @@ public final class Call {
         for (String name : values.keySet()) {
             if (!List.of(known).contains(name)) {
                 throw failure(
-                        "The option %s is not supported. The options are %s."
-                                .formatted(ValueFormat.described(name), List.of(known)));
+                        "The option '%.60s' is not supported. The options are %s."
+                                .formatted(name, List.of(known)));
             }
         }
         return new Options(this, values);

@@ -39,7 +39,12 @@ public final class JsonGraphs {
                             bytes -> JsonObjects.of(bytes, file.name(), OptionalLong.empty()),
                             row -> {
                                 var line = new Members(row.values());
-                                switch (line.text("type")) {
+                                // other servers leave the type out
+                                switch (row.values().containsKey("type")
+                                        ? line.text("type")
+                                        : row.values().containsKey("relationType")
+                                                ? "relation"
+                                                : "entity") {
                                     case "entity" -> {
                                         Map<String, @Nullable Object> properties =
                                                 line.without("entityType");

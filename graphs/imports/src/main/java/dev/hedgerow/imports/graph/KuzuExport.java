@@ -45,7 +45,7 @@ public final class KuzuExport {
             Pattern.compile(
                     "COPY "
                             + NAME
-                            + " ?(?:\\((.*?)\\) ?)?FROM [\"'](?:[^\"']*/)?([^\"'/]++)[\"'](.*)");
+                            + " ?(?:\\((.*?)\\) ?)?(?i:FROM) [\"'](?:[^\"']*/)?([^\"'/]++)[\"'](.*)");
     private static final Pattern OPTION = Pattern.compile("(\\w++) ?= ?(?:'([^']*+)'|(\\w++))");
     private static final int LINE_MAX = 64 << 10;
     private static final int TABLES_MAX = 1_000;
@@ -56,7 +56,7 @@ public final class KuzuExport {
     /**
      * @param types by column, such as {@code INT64[]}
      * @param key of nodes; empty for relationships
-     * @param ends the first pair of tables of relationships
+     * @param ends the pairs of tables of relationships, one after the other
      */
     private record Table(String name, Map<String, String> types, String key, List<String> ends) {}
 
@@ -114,7 +114,7 @@ public final class KuzuExport {
                 types.put(name(part.group(4)), part.group(5) + part.group(7));
             }
         }
-        if (tables.size() == TABLES_MAX
+        if (tables.size() >= TABLES_MAX
                 || (key.isEmpty() ? ends.isEmpty() : !types.containsKey(key))) {
             throw new IllegalArgumentException(
                     "expected at most %,d tables, each with a key or with ends"
@@ -122,6 +122,14 @@ public final class KuzuExport {
         }
         ImportResources.account().reserve(16L * line.length());
         tables.put(name(table.group(1)), new Table(name(table.group(1)), types, key, ends));
+        // older exports copy each pair as a table of its own
+        for (int i = 0; ends.size() > 2 && i < ends.size(); i += 2) {
+            String name = name(table.group(1));
+            ImportResources.account().reserve(256L + 4L * name.length());
+            tables.putIfAbsent(
+                    String.join("_", name, ends.get(i), ends.get(i + 1)),
+                    new Table(name, types, key, ends.subList(i, i + 2)));
+        }
         if (!key.isEmpty()) {
             sink.unique(name(table.group(1)), key);
         }
@@ -140,7 +148,8 @@ public final class KuzuExport {
         Matcher load = LOAD.matcher(bounded(line));
         GraphFile file = load.matches() ? files.remove(load.group(3)) : null;
         if (file == null) {
-            throw new IllegalArgumentException("expected COPY from another file of the import");
+            throw new IllegalArgumentException(
+                    "expected COPY TABLE FROM \"FILE\", as Kuzu exports it, with another file of the import");
         }
         Table table = table(name(load.group(1)));
         List<String> columns =
