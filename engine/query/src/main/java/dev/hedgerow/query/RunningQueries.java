@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -77,7 +78,8 @@ public final class RunningQueries {
     /** A transaction from its beginning to its end. */
     final class Entry {
         private final String id;
-        private final Graph graph;
+        private final String tenant;
+        private final GraphId graph;
         private final WorkScheduler.Job job;
         private final String actor;
         private final Cancellation cancellation;
@@ -88,11 +90,13 @@ public final class RunningQueries {
 
         private Entry(
                 String id,
-                Graph graph,
+                String tenant,
+                GraphId graph,
                 WorkScheduler.Job job,
                 String actor,
                 Cancellation cancellation) {
             this.id = id;
+            this.tenant = tenant;
             this.graph = graph;
             this.job = job;
             this.actor = actor;
@@ -107,8 +111,8 @@ public final class RunningQueries {
             String text = cypher.strip();
             return new RunningQuery(
                     id,
-                    graph.entry().tenant(),
-                    graph.id(),
+                    tenant,
+                    graph,
                     text.substring(0, Math.min(text.length(), TEXT_MAX)),
                     since,
                     changes,
@@ -158,13 +162,48 @@ public final class RunningQueries {
             WorkScheduler.Job job,
             String actor,
             Cancellation cancellation) {
-        var entry = new Entry(id.orElseGet(ids::body), graph, job, actor, cancellation);
+        var entry =
+                new Entry(
+                        id.orElseGet(ids::body),
+                        graph.entry().tenant(),
+                        graph.id(),
+                        job,
+                        actor,
+                        cancellation);
         if (entries.putIfAbsent(entry.id, entry) != null) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
                     "A query with the id '%s' is running. Choose another id.".formatted(entry.id));
         }
         return entry;
+    }
+
+    /**
+     * Lists work that runs statements in a database of its own, so that it can be cancelled too.
+     */
+    public <T> T during(
+            String tenant,
+            String actor,
+            String owner,
+            GraphId graph,
+            String text,
+            Cancellation cancellation,
+            Supplier<T> work) {
+        var entry =
+                new Entry(
+                        ids.body(),
+                        tenant,
+                        graph,
+                        new WorkScheduler.Job(owner),
+                        actor,
+                        cancellation);
+        entry.cypher = text;
+        entries.put(entry.id, entry);
+        try {
+            return work.get();
+        } finally {
+            entry.end();
+        }
     }
 
     /** Fails like {@link #open}. */
@@ -187,9 +226,7 @@ public final class RunningQueries {
     /** The transactions of a tenant, the oldest first. */
     public List<RunningQuery> list(String tenant) {
         List<Entry> own =
-                entries.values().stream()
-                        .filter(entry -> entry.graph.entry().tenant().equals(tenant))
-                        .toList();
+                entries.values().stream().filter(entry -> entry.tenant.equals(tenant)).toList();
         Map<WorkScheduler.Job, String> names =
                 own.stream().collect(Collectors.toMap(entry -> entry.job, entry -> entry.id));
         Map<WorkScheduler.Job, LockTable.Holdings> held = locks.holdings();

@@ -145,11 +145,12 @@ final class ImportRoutes {
                                     });
                 };
         return folder.format()
-                .map(format -> proposedGraph(format, body, folder, progress))
+                .map(format -> proposedGraph(principal, format, body, folder, progress))
                 .orElseGet(() -> proposedTables(principal, body, folder, progress));
     }
 
     private ImportProposal proposedGraph(
+            Principal principal,
             GraphFormat format,
             ImportChoices body,
             ImportFolder folder,
@@ -166,7 +167,12 @@ final class ImportRoutes {
                 folder.proposeGraph((files, rows) ->
                         format == GraphFormat.CYPHER
                                 ? ScriptSandbox.run(
-                                        engine, files, rows, progress, folder::isCancelled)
+                                        engine,
+                                        principal,
+                                        files,
+                                        rows,
+                                        progress,
+                                        folder::isCancelled)
                                 : format.read(files, rows, progress));
         if (read.nodes() == 0 && Schemas.print(read.schema()).equals(Schemas.OPEN)) {
             throw HedgerowException.of(

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.Database;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,6 +57,7 @@ final class ScriptSandbox implements Access {
     private final Graph graph;
     private final BooleanSupplier isCancelled;
     private final Deadline deadline;
+    private final Cancellation cancellation = new Cancellation();
 
     private ScriptSandbox(Engine engine, Graph graph, BooleanSupplier isCancelled) {
         this.engine = engine;
@@ -72,6 +75,7 @@ final class ScriptSandbox implements Access {
      */
     static GraphRows run(
             Engine host,
+            Principal caller,
             List<Path> scripts,
             Path folder,
             InputFile.Progress progress,
@@ -97,20 +101,43 @@ final class ScriptSandbox implements Access {
                                         database.engine(),
                                         database.createGraph("script").graph(),
                                         isCancelled);
-                        scripts.forEach(script ->
-                                GraphFormat.statements(
-                                        script, progress, text -> sandbox.execute(text, _ -> {})));
-                        return sandbox.export(GraphRows.file(folder));
+                        return host.queries()
+                                .running()
+                                .during(
+                                        caller.tenant(),
+                                        caller.actor(),
+                                        caller.account(),
+                                        sandbox.graph.id(),
+                                        "// the import of " + scripts.getFirst().getFileName(),
+                                        sandbox.cancellation,
+                                        () ->
+                                                sandbox.run(
+                                                        scripts, progress, GraphRows.file(folder)));
                     } finally {
                         DurableFiles.delete(data);
                     }
                 }));
     }
 
+    private GraphRows run(List<Path> scripts, InputFile.Progress progress, Path rows) {
+        var notes = new ArrayList<String>();
+        scripts.forEach(script ->
+                GraphFormat.statements(
+                        script, progress, text -> execute(text, _ -> {}), notes::add));
+        GraphRows read = export(rows, notes);
+        if (read.labels().containsKey("UNIQUE IMPORT LABEL")) {
+            throw HedgerowException.of(
+                    Failure.ROWS_INVALID,
+                    "%s is cut off: it ends before the statement of apoc.export that removes `UNIQUE IMPORT LABEL`"
+                            .formatted(scripts.getLast().getFileName()));
+        }
+        return read;
+    }
+
     private void execute(String cypher, Consumer<List<@Nullable Object>> rows) {
         var settings =
                 new CheckedTransaction.Settings(
-                        true, false, false, Optional.empty(), Optional.empty(), new Cancellation());
+                        true, false, false, Optional.empty(), Optional.empty(), cancellation);
         try (var transaction =
                 new CheckedTransaction(engine, this, graph, ViewAddress.MAIN, settings)) {
             check();
@@ -121,7 +148,7 @@ final class ScriptSandbox implements Access {
         }
     }
 
-    private GraphRows export(Path file) {
+    private GraphRows export(Path file, List<String> notes) {
         try (GraphView view = graph.view(ViewAddress.MAIN);
                 var writer =
                         new RowWriter(
@@ -137,7 +164,7 @@ final class ScriptSandbox implements Access {
                     all.getOrDefault("relationships", 0L),
                     counts("MATCH (n) UNWIND labels(n) AS name RETURN name, count(*)"),
                     counts("MATCH ()-[r]->() RETURN type(r), count(*)"),
-                    List.of(),
+                    notes,
                     view.schema(),
                     file);
         } catch (IOException e) {
@@ -148,17 +175,22 @@ final class ScriptSandbox implements Access {
     private Map<String, Long> counts(String cypher) {
         var counts = new TreeMap<String, Long>();
         execute(
-                cypher + " LIMIT " + NAMES_MAX,
+                cypher + " LIMIT " + (NAMES_MAX + 1),
                 row ->
                         counts.put(
                                 String.valueOf(row.getFirst()),
                                 (Long) Objects.requireNonNull(row.getLast())));
+        if (counts.size() > NAMES_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "An import has at most %,d labels, and as many types".formatted(NAMES_MAX));
+        }
         return counts;
     }
 
     /** The watchdog of transactions calls it too, which ends a long statement. */
     private void check() {
-        if (isCancelled.getAsBoolean()) {
+        if (isCancelled.getAsBoolean() || cancellation.isRequested()) {
             throw HedgerowException.of(Failure.WRONG_STATE, "The import was cancelled");
         }
         if (deadline.passed(engine.environment().clock())

@@ -38,11 +38,15 @@ public final class Compression {
             } catch (IOException also) {
                 e.addSuppressed(also);
             }
-            throw HedgerowException.causedBy(
-                    e,
-                    Failure.ROWS_INVALID,
-                    "Cannot unpack %s: it is damaged or cut off".formatted(file));
+            throw damaged(file, e);
         }
+    }
+
+    public static HedgerowException damaged(Path file, IOException cause) {
+        return HedgerowException.causedBy(
+                cause,
+                Failure.ROWS_INVALID,
+                "Cannot unpack %s: it is damaged or cut off".formatted(file.getFileName()));
     }
 
     /** The name of a file without the endings of compression. */

@@ -199,7 +199,11 @@ public enum GraphFormat {
      *
      * @param runner throws CYPHER_INVALID and the like, which get the file and line
      */
-    public static void statements(Path path, InputFile.Progress progress, Consumer<String> runner) {
+    public static void statements(
+            Path path,
+            InputFile.Progress progress,
+            Consumer<String> runner,
+            Consumer<String> notes) {
         var file = new GraphFile(path, InputFile.Progress.NONE);
         file.text(input -> {
             var script = new CypherScript(input);
@@ -209,6 +213,11 @@ public enum GraphFormat {
                 CypherScript.Statement statement = next.get();
                 if (!statement.isCommand()) {
                     run(file, statement, runner);
+                    if (count > 0 && !statement.isEnded()) {
+                        notes.accept(
+                                "%s:%d: the last statement has no semicolon. Is the file complete?"
+                                        .formatted(file.name(), statement.line()));
+                    }
                     progress.read("statements of " + file.name(), ++count, 0);
                 } else if (statement.text().equals(begun == 0 ? ":begin" : ":commit")) {
                     begun = begun == 0 ? statement.line() : 0;

@@ -158,7 +158,7 @@ final class GraphFormatTest {
             } catch (HedgerowException e) {
                 assertThat(problems(e))
                         .as("seed %d", seed)
-                        .containsPattern("\\w:[1-9][0-9]*: |Cannot (read|unpack) .*\\.gz");
+                        .containsPattern("\\w:[1-9][0-9]*: |Cannot unpack .*\\.gz");
             }
         }
     }
@@ -232,7 +232,8 @@ final class GraphFormatTest {
                                 false)
                         .getFirst(),
                 InputFile.Progress.NONE,
-                statements::add);
+                statements::add,
+                _ -> {});
         String name = statements.getLast().substring("DROP CONSTRAINT ".length());
         assertThat(statements.getFirst())
                 .isEqualTo(

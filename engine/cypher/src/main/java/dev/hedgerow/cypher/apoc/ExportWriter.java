@@ -138,11 +138,16 @@ final class ExportWriter {
                     PointValue _,
                     VectorValue _ ->
                     JsonOutput.of(value, out.budget());
-            default -> value instanceof Number ? ValueFormat.of(value) : value.toString();
+            default -> value instanceof Number ? ValueFormat.of(value) : TextBuffer.scalar(value);
         };
     }
 
-    private static String labels(NodeValue node) {
+    private String labels(NodeValue node) {
+        if (node.labels().stream().anyMatch(label -> label.contains(":") || label.contains(";"))) {
+            throw options.call()
+                    .failure(
+                            "This format cannot have a label with ':' or ';'. Use JSON or Cypher.");
+        }
         return node.labels().stream()
                 .sorted()
                 .map(label -> ":" + label)

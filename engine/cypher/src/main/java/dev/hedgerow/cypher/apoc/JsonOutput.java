@@ -100,7 +100,7 @@ final class JsonOutput {
             case VectorValue vector ->
                     write(IntStream.range(0, vector.dimensions()).mapToObj(vector::get).toList());
             case PointValue point -> write(point(point));
-            default -> write(value.toString());
+            default -> write(TextBuffer.scalar(value));
         }
     }
 

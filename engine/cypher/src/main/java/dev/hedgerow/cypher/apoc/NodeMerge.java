@@ -59,6 +59,20 @@ final class NodeMerge {
         this.call = options.call();
         this.options = options;
         this.writer = call.execution().writer();
+        options.values()
+                .forEach((name, value) -> {
+                    if (!name.equals("properties")) {
+                        var _ = options.get(Boolean.class, name, false);
+                    } else if (value != null
+                            && !(value instanceof Map<?, ?> map ? map.values() : List.of(value))
+                                    .stream()
+                                            .allMatch(each ->
+                                                    String.valueOf(each)
+                                                            .matches(
+                                                                    "(?i)overwrite|override|discard|combine"))) {
+                        throw call.failure("'properties' allows overwrite, discard and combine.");
+                    }
+                });
     }
 
     private void run() {
@@ -81,7 +95,11 @@ final class NodeMerge {
 
         for (NodeValue other : nodes) {
             for (Adjacency.Hop hop : adjacency.of(other)) {
-                move(hop.relationship(), other, first, producesLoops);
+                move(
+                        hop.relationship(),
+                        other,
+                        first,
+                        hop.node().equals(other) ? keepsLoops : producesLoops);
             }
             Set<String> labels = new LinkedHashSet<>(other.labels());
             Map<String, @Nullable Object> properties =
@@ -153,12 +171,10 @@ final class NodeMerge {
         others.forEach((name, value) -> {
             Object present = own.get(name);
             switch (Keywords.lower(policy(name, otherwise))) {
-                case OVERWRITE, "override" -> assigned.put(name, value);
                 case "discard" -> assigned.put(name, present == null ? value : present);
                 case COMBINE ->
                         assigned.put(name, present == null ? value : combined(present, value));
-                default ->
-                        throw call.failure("'properties' allows overwrite, discard and combine.");
+                default -> assigned.put(name, value);
             }
         });
         return assigned;

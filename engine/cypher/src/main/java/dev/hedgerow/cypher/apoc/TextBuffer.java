@@ -3,6 +3,8 @@ package dev.hedgerow.cypher.apoc;
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
+import dev.hedgerow.cypher.CypherError;
+import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +66,17 @@ final class TextBuffer implements Appendable {
                                     ", ",
                                     each -> print(each.getKey()).append('=').print(each.getValue()))
                             .append('}');
-            case null, default -> append(String.valueOf(value));
+            case null, default -> append(scalar(value));
         };
+    }
+
+    /** Bytes have no text that keeps their content. */
+    static String scalar(@Nullable Object value) {
+        if (ValueTypes.name(value).equals("BYTES")) {
+            throw CypherError.PROCEDURE_CALL_FAILED.of(
+                    "APOC cannot write bytes as text. Leave that value out, or use 'hedgerow export'.");
+        }
+        return String.valueOf(value);
     }
 
     @Override

@@ -80,6 +80,13 @@ public final class Commands {
     /** Returns whether the command would change the catalog now. */
     boolean check(Call call, Command.OfDatabase command) {
         Dbms.Catalog catalog = call.access().catalog();
+        if (command instanceof Command.DropDatabase(String name, _)
+                && !catalog.resolve(name).equals(name)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "On this connection, '%s' stands for '%s'. Drop a database by its own name."
+                            .formatted(name, catalog.resolve(name)));
+        }
         boolean changes =
                 switch (command) {
                     case Command.CreateDatabase(String name, boolean ifNotExists) ->

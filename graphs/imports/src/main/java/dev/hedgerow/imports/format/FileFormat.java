@@ -182,7 +182,9 @@ public enum FileFormat {
         try (InputStream bytes = Compression.open(path)) {
             return new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
-            throw HedgerowException.ofFile(e, "Cannot read " + path);
+            throw isPacked(path)
+                    ? Compression.damaged(path, e)
+                    : HedgerowException.ofFile(e, "Cannot read " + path);
         }
     }
 }

@@ -78,7 +78,8 @@ public final class ApocFiles {
                         }
                     });
             int start = header.contains("_start") ? header.lastIndexOf("_start") : header.size();
-            if (start < header.size() && header.indexOf("_type") != start + 2) {
+            if (start < header.size()
+                    && header.subList(start, header.size()).indexOf("_type") != 2) {
                 throw file.invalid(1, "expected the columns _start, _end and _type");
             }
             sink.begin(file)
@@ -126,11 +127,7 @@ public final class ApocFiles {
                                             GraphColumn column = GraphColumn.parse(header);
                                             if (column.role() == GraphColumn.Role.PROPERTY
                                                     && value instanceof String text) {
-                                                properties.put(
-                                                        column.name(),
-                                                        column.type().equals("json")
-                                                                ? PropertyValues.guessed(text)
-                                                                : column.value(text));
+                                                properties.put(column.name(), value(column, text));
                                             }
                                         });
                                 String label = element.text("~label");
@@ -148,5 +145,14 @@ public final class ApocFiles {
                                 }
                             });
         }
+    }
+
+    private static Object value(GraphColumn column, String text) {
+        if (column.type().matches("double|float") && text.matches("NaN|-?Infinity")) {
+            return Double.valueOf(text);
+        }
+        return column.type().equals("json") || text.startsWith("{\"crs\"")
+                ? PropertyValues.guessed(text)
+                : column.value(text);
     }
 }

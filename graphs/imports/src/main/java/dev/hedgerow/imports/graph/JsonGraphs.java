@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -88,7 +89,15 @@ public final class JsonGraphs {
             Function<InputStream, RowSource> format =
                     bytes -> JsonObjects.ofMembers(bytes, file.name(), ARRAYS);
             var first = new HashMap<Boolean, Map<String, @Nullable Object>>();
-            file.rows(format, row -> first.putIfAbsent(row.type().equals(NODES), row.values()));
+            var hasNumbers = new AtomicBoolean();
+            file.rows(
+                    format,
+                    row -> {
+                        first.putIfAbsent(row.type().equals(NODES), row.values());
+                        if (row.type().equals(NODES) && row.values().get("id") instanceof Long) {
+                            hasNumbers.set(true);
+                        }
+                    });
             Map<String, @Nullable Object> node = first.getOrDefault(true, Map.of());
             Map<String, @Nullable Object> link = first.getOrDefault(false, Map.of());
             List<String> ends =
@@ -101,7 +110,7 @@ public final class JsonGraphs {
                     key.isEmpty()
                             || link.isEmpty()
                             || (link.get(ends.getFirst()) instanceof Long
-                                    && !(node.get(key) instanceof Long));
+                                    && !(node.get(key) instanceof Long || hasNumbers.get()));
             if (node.containsKey("data") && key.isEmpty()) {
                 throw ForeignFormats.unsupported(
                         file.path(), "the JSON of Cytoscape: convert it to GraphML, GML or CSV");

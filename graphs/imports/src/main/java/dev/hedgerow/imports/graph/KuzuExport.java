@@ -252,7 +252,8 @@ public final class KuzuExport {
                         PropertyValues.guessed(text) instanceof Long number
                                 ? (Object) number
                                 : new BigInteger(text.substring(0, Math.min(text.length(), 41)));
-                case "DOUBLE", "FLOAT", "DECIMAL" ->
+                case "DECIMAL" -> PropertyValues.decimal(text);
+                case "DOUBLE", "FLOAT" ->
                         Double.valueOf(text.replace("inf", "Infinity").replace("nan", "NaN"));
                 case "BOOL", "BOOLEAN" ->
                         Optional.of(text)

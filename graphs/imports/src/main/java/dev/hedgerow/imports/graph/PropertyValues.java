@@ -50,7 +50,12 @@ final class PropertyValues {
 
     private static Object plain(Object raw, Consumer<String> notes) {
         return switch (raw) {
-            case BigDecimal number -> number.doubleValue();
+            case BigDecimal number -> {
+                if (number.precision() > 17) {
+                    notes.accept("Decimals are floats, which have 17 digits at most.");
+                }
+                yield number.doubleValue();
+            }
             case BigInteger number -> {
                 notes.accept("Integers of more than 64 bits are strings.");
                 yield number.toString();
@@ -120,6 +125,11 @@ final class PropertyValues {
         return text.startsWith("[") || text.startsWith("{\"crs\"")
                 ? JsonTree.parse(text).map(JsonTree::root).orElse(text)
                 : text;
+    }
+
+    /** Parsing takes quadratic time, so a long one is a float at once. */
+    static Number decimal(String text) {
+        return text.length() > 100 ? (Number) Double.valueOf(text) : new BigDecimal(text);
     }
 
     /** Also with a space before the time, and with an offset that has no colon or minutes. */

@@ -107,8 +107,8 @@ public final class Triples {
                         "unsignedShort",
                         "unsignedByte" ->
                         Long.valueOf(text);
-                case "double", "float", "decimal" ->
-                        Double.valueOf(text.replace("INF", "Infinity"));
+                case "decimal" -> PropertyValues.decimal(text);
+                case "double", "float" -> Double.valueOf(text.replace("INF", "Infinity"));
                 case "boolean" ->
                         text.matches("true|1|false|0") ? (Object) text.matches("true|1") : text;
                 case "date", "dateTime" -> PropertyValues.temporal(text);

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +108,25 @@ class ImportTest {
     private static LiveServer.Answer propose(LiveServer server, String script) {
         server.ask(server.token(), "PUT", IMPORT + "/files/a.cypher", script);
         return server.post(IMPORT + "/proposal", Map.of());
+    }
+
+    @Test
+    void runningScriptIsListedAndCanBeCancelled() throws Exception {
+        try (var server = new LiveServer(folder);
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(propose(server, "CREATE (:`UNIQUE IMPORT LABEL`)").body())
+                    .contains("a.cypher is cut off");
+            Future<LiveServer.Answer> slow =
+                    threads.submit(
+                            () -> propose(server, "CREATE (:A); CALL apoc.util.sleep(600000);"));
+            String id = "";
+            while (id.isEmpty() && !slow.isDone()) {
+                id = server.get("/v1/queries").json().at("/queries/0/id").asString("");
+            }
+            assertThat(server.ask(server.token(), "DELETE", "/v1/queries/" + id, "").status())
+                    .isEqualTo(200);
+            assertThat(slow.get().body()).containsIgnoringCase("cancelled");
+        }
     }
 
     @Test

@@ -133,6 +133,8 @@ final class Neo4jToolsTest {
                 .isEqualTo(FORBIDDEN);
         assertThat(code(() -> rows(as(graph, "write"), "DROP DATABASE " + graph)))
                 .isEqualTo(FORBIDDEN);
+        assertThatThrownBy(() -> rows(admin, "DROP DATABASE neo4j IF EXISTS"))
+                .hasMessageContaining("by its own name");
         rows(admin, "DROP DATABASE `%s@b`".formatted(graph));
         rows(admin, "DROP DATABASE `%s@b` IF EXISTS".formatted(graph));
         try (Session session = admin.session();
@@ -341,6 +343,20 @@ final class Neo4jToolsTest {
                                         "CALL apoc.load.json('http://127.0.0.1:%d/', '', {failOnError: false})"
                                                 .formatted(server.port()))))
                 .isEqualTo(FORBIDDEN);
+    }
+
+    @Test
+    void noValueOrLoopIsLostInSilence() {
+        assertThatThrownBy(() ->
+                        admin.executableQuery("RETURN apoc.convert.toJson($b)")
+                                .withParameters(Map.of("b", new byte[] {1}))
+                                .execute())
+                .hasMessageContaining("cannot write bytes");
+        assertThat(
+                        rows(
+                                admin,
+                                "CREATE (a), (b)-[:R]->(b) WITH a, b CALL apoc.refactor.mergeNodes([a, b], {produceSelfRel: false}) YIELD node RETURN COUNT { (node)-->(node) }"))
+                .isEqualTo("[[1]]");
     }
 
     @Test
