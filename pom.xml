@@ -45,6 +45,7 @@
     <module>features/placement</module>
     <module>features/tables</module>
     <module>node/console</module>
+    <module>node/http</module>
     <module>node/bolt</module>
     <module>node/server</module>
     <module>clients/java</module>
@@ -219,6 +220,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>

@@ -35,6 +35,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>archives</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>http</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId></dependency>
@@ -46,10 +47,6 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>

@@ -11,6 +11,7 @@ import dev.hedgerow.cypher.execution.ResultCursor;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.StatementContext;
 import dev.hedgerow.cypher.parser.QueryMode;
+import dev.hedgerow.cypher.plan.NestedQueries;
 import dev.hedgerow.cypher.plan.QueryPlanner.Planned;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.procedure.Procedures;
@@ -285,7 +286,7 @@ public final class PreparedQuery {
                         budget,
                         environment.clock(),
                         environment.random(),
-                        new StatementContext(dbms, origin.procedures(), budget));
+                        new StatementContext(dbms, new NestedQueries(origin.procedures()), budget));
         graph.writer().ifPresent(writer -> writer.begin(budget::check));
         graph.writer()
                 .filter(_ -> !planned.plan().assigns())

@@ -123,7 +123,6 @@ final class ProceduresTest {
             textBlock =
                     """
                     CALL apoc.meta.data({includeLabels: ['A']}) # is not supported
-                    CALL apoc.path.subgraphAll(null, {labelFilter: 'A,B'}) # Sequences
                     CALL apoc.meta.graph() YIELD nodes UNWIND nodes AS n SET n.x = 1 # can be changed
                     CALL apoc.meta.graph() YIELD nodes CALL apoc.create.addLabels(nodes, ['C']) YIELD node RETURN node # has no node
                     CALL `attach row`([]) # space in its name

@@ -81,7 +81,7 @@ final class StatementsTest {
                     CREATE CONSTRAINT FOR (n:A) REQUIRE n.x IS :: MAP # not a type of properties
                     CREATE DATABASE a TOPOLOGY 1 PRIMARY # only a name
                     DROP INDEX $other # has no value
-                    DROP DATABASE a # administration command
+                    STOP DATABASE a # administration command
                     """)
     void commandIsRefused(String text, String message) {
         assertThatThrownBy(() -> command(text)).hasMessageContaining(message);

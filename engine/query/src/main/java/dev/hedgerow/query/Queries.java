@@ -53,9 +53,7 @@ public final class Queries {
     /** The operation that reads a graph into memory. */
     public static final String WARM = Warm.KIND;
 
-    /**
-     * The operation that computes vectors, and the kind of its target that has the id of the graph.
-     */
+    /** The operation that computes vectors, and the kind of its target with the graph's id. */
     public static final String EMBED = EmbedOperation.KIND;
 
     public static final String VECTORS = EmbedOperation.TARGET;
@@ -301,8 +299,7 @@ public final class Queries {
     }
 
     /**
-     * Prepares a query whose rows are sent while it runs, so that results of any size need little
-     * memory.
+     * Prepares a query whose rows are sent while it runs, so that any result needs little memory.
      *
      * @return empty for a query that changes the graph
      */
@@ -316,8 +313,7 @@ public final class Queries {
     }
 
     /**
-     * Two views for comparisons. A branch is read at its newest commit, also if a release is
-     * pinned.
+     * Two views for comparisons. A branch is read at its newest commit, also with a release.
      *
      * @throws HedgerowException those of {@link GraphVersions#get}
      */

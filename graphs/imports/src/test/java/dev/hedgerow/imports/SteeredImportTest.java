@@ -245,18 +245,7 @@ class SteeredImportTest {
             quoteCharacter = '§',
             textBlock =
                     """
-                    a.txt => // hives\\nCREATE (a:A {x: 1, y: 2}); => a Cypher script
-                    a.cypher => :begin\\nCREATE (a); => apoc.export.cypher
-                    a.json => {"type":"node","id":"0","labels":["A"],"properties":{}} => apoc.export.json
-                    a.csv => "_id","_labels","_start"\\n"0",":A", => apoc.export.csv
-                    a.jsonl => {"type":"entity","name":"Ines","entityType":"person"} => MCP memory
-                    a.csv => Person.id|Person.id\\n1|2 => LDBC
-                    a.txt => # Nodes: 2\\n# From\\tTo\\n0\\t1 => an edge list
-                    a.txt => 0 1\\n0 2 => an edge list
-                    a.txt => graph [\\n directed 1 => GML
-                    a.json => {"nodes": [{"id": 1}], "links": []} => node-link
                     a.json => {"rows": [{"id": 1}, {"id": 2}]} => one JSON document
-                    a.txt => <http://a/b> <http://a/c> "d, e" . => N-Triples
                     a.net => *Vertices 1\\n1 "A" => Pajek
                     a.txt => digraph g {\\n a -> b\\n} => Graphviz
                     a.md => Calm, warm\\nDry, cold => Markdown

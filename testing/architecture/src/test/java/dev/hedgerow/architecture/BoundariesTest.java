@@ -96,7 +96,7 @@ final class BoundariesTest {
 
     @ArchTest
     static final ArchRule JETTY_IS_KNOWN_TO_THE_SERVER =
-            onlyIn("org.eclipse.jetty..", "dev.hedgerow.server..");
+            onlyIn("org.eclipse.jetty..", "dev.hedgerow.http..");
 
     @ArchTest
     static final ArchRule NETTY_IS_KNOWN_TO_THE_PORTS_OF_DYNAMODB_AND_BOLT =

@@ -37,12 +37,6 @@ final class EndpointsTest {
                                     "CHECK_QUERY",
                                     "COMPARE",
                                     "SLOW_QUERIES"),
-                    "the command imports on the machine that has the files",
-                            List.of(
-                                    "SEND_IMPORT_FILE",
-                                    "PROPOSE_IMPORT",
-                                    "LOAD_IMPORT",
-                                    "END_IMPORT"),
                     "for other programs: nodes, probes, Prometheus, generators, consumers of changes",
                             List.of("JOIN_CLUSTER", "HEALTH", "METRICS", "OPENAPI", "FEED"));
 

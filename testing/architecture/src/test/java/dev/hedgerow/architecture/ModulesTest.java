@@ -92,6 +92,7 @@ final class ModulesTest {
                             "core",
                             Set.of(
                                     "kernel",
+                                    "consensus",
                                     "store",
                                     "cluster",
                                     "operations",
@@ -109,6 +110,7 @@ final class ModulesTest {
                             "reviews",
                             Set.of(
                                     "kernel",
+                                    "embeddings",
                                     "store",
                                     "operations",
                                     "cells",
@@ -189,6 +191,7 @@ final class ModulesTest {
                     Map.entry(
                             "tables",
                             Set.of("kernel", "store", "operations", "dynamodb", "api", "core")),
+                    Map.entry("http", Set.of("kernel", "api", "core")),
                     Map.entry(
                             "bolt",
                             Set.of(
@@ -233,6 +236,7 @@ final class ModulesTest {
                                     "placement",
                                     "tables",
                                     "console",
+                                    "http",
                                     "bolt")),
                     Map.entry("api", Set.of("kernel")),
                     Map.entry("console", Set.of()),

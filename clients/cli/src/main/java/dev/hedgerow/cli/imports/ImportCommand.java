@@ -18,7 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -103,13 +105,8 @@ public final class ImportCommand {
 
         boolean exists = exists(graphAddress);
         database.requireFor(files.getFirst());
-        boolean hasOptions =
-                sync
-                        || missing != MissingNodes.CREATE
-                        || repeated != null
-                        || mark != null
-                        || nulls != null
-                        || fileOptions.isGiven();
+        boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
+        hasOptions |= sync || missing != MissingNodes.CREATE || fileOptions.isGiven();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
             return copy(graphAddress, files, database, exists, hasOptions);
         }
@@ -117,23 +114,22 @@ public final class ImportCommand {
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<InputFile> inputs =
                     inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar);
+            var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
+            Function<List<InputFile>, ImportContext> of =
+                    given -> new ImportContext(session, graphAddress, given, rules, bar);
             Optional<GraphFormat> format =
                     GraphFormat.of(inputs.stream().map(InputFile::path).toList());
-            var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
-            var context =
-                    new ImportContext(
-                            session,
-                            graphAddress,
-                            format.isPresent() ? inputs : fileOptions.apply(inputs),
-                            rules,
-                            bar);
-            if (format.isPresent()) {
-                return graph(context, format.get(), exists, hasOptions);
-            }
-            return exists
-                    ? new GraphUpdate(context).run(folder.path())
-                    : new GraphCreation(context).run(folder.path());
+            return format.isPresent()
+                    ? graph(of.apply(inputs), format.get(), exists, hasOptions)
+                    : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());
         }
+    }
+
+    private static int tables(ImportContext context, boolean exists, Path folder)
+            throws IOException {
+        return exists
+                ? new GraphUpdate(context).run(folder)
+                : new GraphCreation(context).run(folder);
     }
 
     private static int graph(

@@ -13,6 +13,7 @@ import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.StatementContext;
 import dev.hedgerow.cypher.parser.CypherParser;
+import dev.hedgerow.cypher.plan.NestedQueries;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Environment;
@@ -82,7 +83,8 @@ public final class ReferenceEngine {
                         budget,
                         clock,
                         environment.random(),
-                        new StatementContext(Dbms.NONE, Procedures.STANDARD, budget));
+                        new StatementContext(
+                                Dbms.NONE, new NestedQueries(Procedures.STANDARD), budget));
         Query query = CypherParser.parse(text, budget).statement().query();
         var last = (Clause.Return) query.parts().getFirst().clauses().getLast();
         List<String> columns =

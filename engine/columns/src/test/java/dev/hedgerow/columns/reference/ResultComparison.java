@@ -17,6 +17,7 @@ import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.function.CallContext;
 import dev.hedgerow.cypher.function.StatementContext;
 import dev.hedgerow.cypher.parser.CypherParser;
+import dev.hedgerow.cypher.plan.NestedQueries;
 import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Environment;
@@ -126,7 +127,8 @@ final class ResultComparison {
                         budget,
                         environment.clock(),
                         environment.random(),
-                        new StatementContext(Dbms.NONE, Procedures.STANDARD, budget));
+                        new StatementContext(
+                                Dbms.NONE, new NestedQueries(Procedures.STANDARD), budget));
         try {
             Query parsed = CypherParser.parse(query.text(), budget).statement().query();
             var interpreter =

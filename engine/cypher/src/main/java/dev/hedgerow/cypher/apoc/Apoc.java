@@ -1,37 +1,13 @@
 package dev.hedgerow.cypher.apoc;
 
 import dev.hedgerow.cypher.CsvSource;
-import dev.hedgerow.cypher.function.FunctionLibrary;
 import dev.hedgerow.cypher.procedure.Procedure;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** The registry of APOC's functions and procedures. */
+/** The registry of APOC's procedures. */
 public final class Apoc {
     private Apoc() {}
-
-    /**
-     * @param categories gives the registry for a title, and for whether a null argument makes the
-     *     result null
-     */
-    public static void registerFunctions(
-            BiFunction<String, Boolean, FunctionLibrary.Registry> categories) {
-        ApocListFunctions.register(categories.apply("APOC: lists", false));
-        ApocMapFunctions.register(categories.apply("APOC: maps", false));
-        ApocDateFunctions.register(categories.apply("APOC: dates", true));
-        ApocTextFunctions.register(categories.apply("APOC: strings", true));
-        StringMetrics.register(categories.apply("APOC: strings", true));
-        StringParts.register(categories.apply("APOC: strings", false));
-        ApocTypes.register(categories.apply("APOC: types and nodes", false));
-        FunctionLibrary.Registry others =
-                categories.apply("APOC: JSON, Cypher and utilities", false);
-        JsonInput.register(others);
-        JsonOutput.register(others);
-        DynamicCypher.register(others);
-        VirtualEntities.register(others);
-        Utilities.register(others);
-    }
 
     public static List<Procedure> procedures() {
         return Stream.of(
@@ -47,6 +23,7 @@ public final class Apoc {
                         VirtualEntities.all(),
                         Utilities.all(),
                         List.of(
+                                HelpProcedure.PROCEDURE,
                                 NodeMerge.NODES,
                                 NodeMerge.RELATIONSHIPS,
                                 SchemaAssertion.PROCEDURE,

@@ -9,7 +9,7 @@ import dev.hedgerow.cypher.DurationValue;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.text.ParsePosition;
 import java.text.SimpleDateFormat;
@@ -36,7 +36,7 @@ final class ApocDateFunctions {
 
     private ApocDateFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.date.parse(text: STRING, unit?: STRING, pattern?: STRING, timezone?: STRING): INTEGER",
                 "The time since 1970 in `ms`, `s`, `m`, `h` or `d`. The pattern is one of Java's `SimpleDateFormat`.",
@@ -74,7 +74,7 @@ final class ApocDateFunctions {
         registerFormats(registry);
     }
 
-    private static void registerFormats(FunctionLibrary.Registry registry) {
+    private static void registerFormats(FunctionRegistry registry) {
         registry.add(
                 "apoc.date.convertFormat(text: STRING, pattern: STRING, toPattern?: STRING): STRING",
                 "The time in another format, by default `yyyy-MM-dd`. A format is a pattern of Java's `DateTimeFormatter`, one of its constants such as `iso_zoned_date_time`, or a name such as `basic_date`.",

@@ -7,7 +7,7 @@ import static dev.hedgerow.cypher.function.Arguments.optional;
 import dev.hedgerow.cypher.ast.BinaryOperator;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.function.ListFunctions;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.NumberOperations;
@@ -25,7 +25,7 @@ final class ApocListEdits {
 
     private ApocListEdits() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.coll.insert(list: LIST, index: INTEGER, value: ANY): LIST",
                 "Inserts a value that is not null.",

@@ -8,7 +8,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.ComparisonOperator;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.function.ListFunctions;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Comparisons;
@@ -35,7 +35,7 @@ final class ApocListFunctions {
 
     private ApocListFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registerSets(registry);
         registerCounts(registry);
         registerSearches(registry);
@@ -44,7 +44,7 @@ final class ApocListFunctions {
         ApocListEdits.register(registry);
     }
 
-    private static void registerSets(FunctionLibrary.Registry registry) {
+    private static void registerSets(FunctionRegistry registry) {
         registry.add(
                 "apoc.coll.toSet(list: LIST): LIST",
                 "The first of all equal elements.",
@@ -95,7 +95,7 @@ final class ApocListFunctions {
                 (c, a) -> counted(elements(a[0]), c).size() < elements(a[0]).size());
     }
 
-    private static void registerCounts(FunctionLibrary.Registry registry) {
+    private static void registerCounts(FunctionRegistry registry) {
         registry.add(
                 "apoc.coll.different(list: LIST): BOOLEAN",
                 "Whether all elements differ.",
@@ -129,7 +129,7 @@ final class ApocListFunctions {
                 });
     }
 
-    private static void registerSearches(FunctionLibrary.Registry registry) {
+    private static void registerSearches(FunctionRegistry registry) {
         registry.add(
                 "apoc.coll.contains(list: LIST, value: ANY): BOOLEAN",
                 "Whether an element equals the value.",
@@ -161,7 +161,7 @@ final class ApocListFunctions {
         }
     }
 
-    private static void registerNumbers(FunctionLibrary.Registry registry) {
+    private static void registerNumbers(FunctionRegistry registry) {
         registry.add(
                 "apoc.coll.min(list: LIST): ANY",
                 "The smallest element that is not null.",
@@ -194,7 +194,7 @@ final class ApocListFunctions {
                                                 .reduce(0, Math::addExact));
     }
 
-    private static void registerShapes(FunctionLibrary.Registry registry) {
+    private static void registerShapes(FunctionRegistry registry) {
         registry.add(
                 "apoc.coll.flatten(list: LIST, recursive?: BOOLEAN): LIST",
                 "Replaces inner lists by their elements.",

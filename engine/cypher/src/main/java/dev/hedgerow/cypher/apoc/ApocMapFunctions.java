@@ -11,7 +11,7 @@ import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.function.ListFunctions;
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.ListValue;
@@ -38,14 +38,14 @@ final class ApocMapFunctions {
 
     private ApocMapFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registerConstructors(registry);
         registerChanges(registry);
         registerAccess(registry);
         registerAny(registry);
     }
 
-    private static void registerConstructors(FunctionLibrary.Registry registry) {
+    private static void registerConstructors(FunctionRegistry registry) {
         registry.add(
                 "apoc.map.fromPairs(pairs: LIST): MAP",
                 "From lists of a key and a value.",
@@ -94,7 +94,7 @@ final class ApocMapFunctions {
                 (c, a) -> Container.element(groups(a, c), c.budget()));
     }
 
-    private static void registerChanges(FunctionLibrary.Registry registry) {
+    private static void registerChanges(FunctionRegistry registry) {
         for (String name : List.of("setKey", "setEntry")) {
             registry.add(
                     "apoc.map." + name + "(map: MAP, key: STRING, value: ANY): MAP",
@@ -151,7 +151,7 @@ final class ApocMapFunctions {
                                 c));
     }
 
-    private static void registerAccess(FunctionLibrary.Registry registry) {
+    private static void registerAccess(FunctionRegistry registry) {
         registry.add(
                 "apoc.map.get(map: MAP, key: STRING, default?: ANY, fail?: BOOLEAN): ANY",
                 "A value; without it and a default an error, unless `fail` is false.",
@@ -201,7 +201,7 @@ final class ApocMapFunctions {
                 });
     }
 
-    private static void registerAny(FunctionLibrary.Registry registry) {
+    private static void registerAny(FunctionRegistry registry) {
         registry.add(
                 "apoc.any.property(value: ANY, key: STRING): ANY",
                 "A property of a map, node or relationship; null for other values.",

@@ -7,7 +7,7 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.function.TextFunctions;
 import dev.hedgerow.cypher.function.UnicodeConversions;
 import java.text.Normalizer;
@@ -22,7 +22,7 @@ final class ApocTextFunctions {
 
     private ApocTextFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.text.join(parts: LIST, separator: STRING): STRING",
                 "Concatenates the strings; null becomes `null`.",
@@ -64,7 +64,7 @@ final class ApocTextFunctions {
         registerOthers(registry);
     }
 
-    private static void registerOthers(FunctionLibrary.Registry registry) {
+    private static void registerOthers(FunctionRegistry registry) {
         registry.add(
                 "apoc.text.clean(input: STRING): STRING",
                 "Only letters and digits, in lower case and without accents; `ü` becomes `ue`.",

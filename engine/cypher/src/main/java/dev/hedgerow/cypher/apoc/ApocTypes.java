@@ -11,7 +11,7 @@ import dev.hedgerow.cypher.ValueTypes;
 import dev.hedgerow.cypher.function.Adjacency;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.MapValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class ApocTypes {
 
     private ApocTypes() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.meta.cypher.type(value: ANY): STRING",
                 "The type, such as `DATE_TIME` or `LIST OF STRING`.",

@@ -5,9 +5,9 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
+import dev.hedgerow.cypher.function.NestedQuery;
 import dev.hedgerow.cypher.procedure.Call;
-import dev.hedgerow.cypher.procedure.NestedQuery;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.value.ListValue;
 import java.util.List;
@@ -25,7 +25,7 @@ final class DynamicCypher {
 
     private DynamicCypher() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.cypher.runFirstColumnSingle(statement: STRING, params: MAP): ANY",
                 "The first value of a query that only reads; null without a row.",
@@ -49,7 +49,7 @@ final class DynamicCypher {
                         Arguments.map(NAME, optional(Object.class, NAME, arguments, 1, Map.of())),
                         true);
         var values = new ListValue();
-        try (var query = new NestedQuery(context, text, null)) {
+        try (var query = context.statement().queries().open(context, text, null)) {
             while (values.size() < limit && query.hasNext()) {
                 values.append(query.next().firstEntry().getValue(), context.budget());
             }
@@ -121,10 +121,7 @@ final class DynamicCypher {
     }
 
     private static void run(Call call, String query, int parameters, boolean mayWrite) {
-        NestedQuery.emit(
-                call,
-                new NestedQuery.Text(query, call.map(parameters), true),
-                mayWrite,
-                row -> row);
+        call.emitQuery(
+                new NestedQuery.Text(query, call.map(parameters), true), mayWrite, row -> row);
     }
 }

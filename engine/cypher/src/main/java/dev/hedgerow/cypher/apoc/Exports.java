@@ -8,8 +8,8 @@ import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ast.Keywords;
+import dev.hedgerow.cypher.function.NestedQuery;
 import dev.hedgerow.cypher.procedure.Call;
-import dev.hedgerow.cypher.procedure.NestedQuery;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.Properties;
@@ -64,6 +64,18 @@ final class Exports {
                     new LinkedHashSet<>(),
                     new ArrayList<>(),
                     new ArrayList<>());
+        }
+
+        long properties() {
+            return nodes().stream().mapToLong(each -> each.properties().size()).sum()
+                    + relationships().stream().mapToLong(each -> each.properties().size()).sum()
+                    + rows().stream()
+                            .flatMap(row -> row.values().stream())
+                            .filter(each ->
+                                    !(each instanceof NodeValue
+                                            || each instanceof RelationshipValue
+                                            || each instanceof PathValue))
+                            .count();
         }
 
         /**
@@ -149,18 +161,7 @@ final class Exports {
         }
         long nodes = content.nodes().size();
         long relationships = content.relationships().size();
-        long properties =
-                content.nodes().stream().mapToLong(each -> each.properties().size()).sum()
-                        + content.relationships().stream()
-                                .mapToLong(each -> each.properties().size())
-                                .sum()
-                        + content.rows().stream()
-                                .flatMap(row -> row.values().stream())
-                                .filter(each ->
-                                        !(each instanceof NodeValue
-                                                || each instanceof RelationshipValue
-                                                || each instanceof PathValue))
-                                .count();
+        long properties = content.properties();
         String source =
                 isTable
                         ? "statement: cols(%d)".formatted(content.columns().size())
@@ -206,7 +207,12 @@ final class Exports {
                                 call.get(String.class, 0),
                                 Properties.all(options.get(Map.class, "params", Map.of())),
                                 false);
-                try (var query = new NestedQuery(call.execution().context(), text, null)) {
+                try (var query =
+                        call.execution()
+                                .context()
+                                .statement()
+                                .queries()
+                                .open(call.execution().context(), text, null)) {
                     content.columns().addAll(query.columns());
                     query.forEach(row -> {
                         content.add(call, row, !isTable);

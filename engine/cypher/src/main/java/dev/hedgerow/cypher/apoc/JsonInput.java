@@ -7,7 +7,7 @@ import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ast.Keywords;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.Procedure;
 import dev.hedgerow.cypher.value.Budget;
@@ -66,7 +66,7 @@ final class JsonInput {
 
     private JsonInput() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.convert.fromJsonMap(json: STRING, path?: STRING): MAP",
                 "The JSON object in a string. A path such as `$.a[0].b` or `$.a[*].b` selects a part.",

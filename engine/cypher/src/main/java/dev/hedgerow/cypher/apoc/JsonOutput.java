@@ -8,7 +8,7 @@ import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
@@ -27,7 +27,7 @@ final class JsonOutput {
         this.out = out;
     }
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.convert.toJson(value: ANY): STRING",
                 "The value in JSON. Dates and times become strings.",
@@ -74,21 +74,7 @@ final class JsonOutput {
                                     node.labels().stream().sorted().toList(),
                                     "properties",
                                     node.properties()));
-            case RelationshipValue each ->
-                    write(
-                            present(
-                                    "type",
-                                    "relationship",
-                                    "id",
-                                    Long.toString(each.numericId()),
-                                    "label",
-                                    each.type(),
-                                    "properties",
-                                    each.properties(),
-                                    "start",
-                                    each.source(),
-                                    "end",
-                                    each.target()));
+            case RelationshipValue each -> write(fields(each));
             case PathValue path ->
                     write(
                             IntStream.range(0, 2 * path.nodes().size() - 1)
@@ -128,5 +114,21 @@ final class JsonOutput {
                     i < point.coordinates().size() ? Properties.get(point, names.get(i)) : null);
         }
         return map;
+    }
+
+    private static Map<Object, Object> fields(RelationshipValue each) {
+        return present(
+                "type",
+                "relationship",
+                "id",
+                Long.toString(each.numericId()),
+                "label",
+                each.type(),
+                "properties",
+                each.properties(),
+                "start",
+                each.source(),
+                "end",
+                each.target());
     }
 }

@@ -95,11 +95,7 @@ final class NodeMerge {
 
         for (NodeValue other : nodes) {
             for (Adjacency.Hop hop : adjacency.of(other)) {
-                move(
-                        hop.relationship(),
-                        other,
-                        first,
-                        hop.node().equals(other) ? keepsLoops : producesLoops);
+                move(hop.relationship(), other, first, producesLoops);
             }
             Set<String> labels = new LinkedHashSet<>(other.labels());
             Map<String, @Nullable Object> properties =

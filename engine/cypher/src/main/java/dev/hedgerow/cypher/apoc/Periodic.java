@@ -5,8 +5,8 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 import dev.hedgerow.cypher.Counters;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ast.Keywords;
-import dev.hedgerow.cypher.batch.Batching;
 import dev.hedgerow.cypher.function.Arguments;
+import dev.hedgerow.cypher.procedure.BatchRunner;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.DetachedValues;
 import dev.hedgerow.cypher.procedure.Procedure;
@@ -41,7 +41,7 @@ final class Periodic {
     private static final int MESSAGES_MAX = 100;
     private static final Pattern UNWINDS = Pattern.compile("(?i)\\s*+UNWIND\\s++\\$_batch\\b");
 
-    private final Batching batching;
+    private final BatchRunner batching;
     private final Clock clock;
     private final long begun;
     private final Map<String, @Nullable Object> parameters;
@@ -75,7 +75,7 @@ final class Periodic {
      */
     Periodic(Call.Options options, Map<String, @Nullable Object> values) {
         Call call = options.call();
-        this.batching = Batching.of(call.execution());
+        this.batching = BatchRunner.of(call.execution());
         this.clock = call.execution().context().clock();
         this.begun = clock.nanos();
         this.parameters = detached(call, values);
@@ -214,17 +214,17 @@ final class Periodic {
         values.put("_batch", List.copyOf(rows));
         values.put("_count", total);
         String text = withRows(action, values);
-        Batching.Result result = batching.commit(text, values);
+        BatchRunner.Result result = batching.commit(text, values);
         for (long attempt = 0;
-                attempt < retriesMax && result instanceof Batching.Result.Failed;
+                attempt < retriesMax && result instanceof BatchRunner.Result.Failed;
                 attempt++) {
             retries++;
             result = batching.commit(text, values);
         }
         switch (result) {
-            case Batching.Result.Committed committed ->
+            case BatchRunner.Result.Committed committed ->
                     counters = counters.plus(committed.counters());
-            case Batching.Result.Failed(String message) -> fail(message);
+            case BatchRunner.Result.Failed(String message) -> fail(message);
         }
         batches++;
         total += rows.size();
@@ -271,7 +271,7 @@ final class Periodic {
         if (!Keywords.lower(statement).contains("limit")) {
             throw call.failure("The statement must contain a `limit`.");
         }
-        Batching batching = Batching.of(call.execution());
+        BatchRunner batching = BatchRunner.of(call.execution());
         Clock clock = call.execution().context().clock();
         long begun = clock.nanos();
         var values = new HashMap<>(detached(call, call.map(1)));
@@ -279,9 +279,9 @@ final class Periodic {
         for (long executions = 0; ; executions++) {
             values.put("_count", executions);
             values.put("_total", updates);
-            Batching.Result result = call.offCpu(() -> batching.commit(statement, values));
+            BatchRunner.Result result = call.offCpu(() -> batching.commit(statement, values));
             long more =
-                    result instanceof Batching.Result.Committed committed
+                    result instanceof BatchRunner.Result.Committed committed
                             ? committed.rows().stream()
                                     .flatMap(row -> row.values().stream().limit(1))
                                     .mapToLong(each ->
@@ -290,7 +290,7 @@ final class Periodic {
                             : 0;
             if (more <= 0) {
                 Map<String, Long> errors =
-                        result instanceof Batching.Result.Failed(String message)
+                        result instanceof BatchRunner.Result.Failed(String message)
                                 ? Map.of(message, 1L)
                                 : Map.of();
                 call.emit(

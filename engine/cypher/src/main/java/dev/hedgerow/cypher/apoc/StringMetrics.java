@@ -3,7 +3,7 @@ package dev.hedgerow.cypher.apoc;
 import static dev.hedgerow.cypher.function.Arguments.optional;
 import static dev.hedgerow.cypher.function.Arguments.text;
 
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.Budget;
 import java.util.BitSet;
 import java.util.List;
@@ -17,7 +17,7 @@ final class StringMetrics {
 
     private StringMetrics() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         for (String name : List.of("distance", "levenshteinDistance")) {
             registry.add(
                     "apoc.text." + name + "(a: STRING, b: STRING): INTEGER",

@@ -6,7 +6,7 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.TextSearch;
@@ -31,7 +31,7 @@ final class StringParts {
 
     private StringParts() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.text.indexOf(input: STRING, lookup: STRING, from?: INTEGER, to?: INTEGER): INTEGER",
                 "The first position from 0, or -1.",

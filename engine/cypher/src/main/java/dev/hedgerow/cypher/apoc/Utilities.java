@@ -6,11 +6,10 @@ import static dev.hedgerow.cypher.function.Arguments.text;
 
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Keywords;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.DatabaseProcedures;
 import dev.hedgerow.cypher.procedure.Procedure;
-import dev.hedgerow.cypher.procedure.Procedures;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.kernel.Clock;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** {@code apoc.util}, {@code apoc.version} and {@code apoc.help}. */
@@ -30,7 +28,7 @@ final class Utilities {
 
     private Utilities() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.version(): STRING",
                 "The release of APOC that these functions and procedures follow.",
@@ -63,11 +61,7 @@ final class Utilities {
                                         new @Nullable Object[] {
                                             call.value(0), call.value(1), call.value(2)
                                         },
-                                        call.budget())),
-                Procedure.reading(
-                        "apoc.help(name: STRING) YIELD type: STRING, name: STRING, text: STRING, signature: STRING, roles: LIST, writes: BOOLEAN, core: BOOLEAN, isDeprecated: BOOLEAN",
-                        "The procedures and functions of APOC whose names contain a string; after a final `+`, also their descriptions.",
-                        Utilities::help));
+                                        call.budget())));
     }
 
     /** Clients, such as @neo4j/graphql, find the message after the name of this exception. */
@@ -97,45 +91,6 @@ final class Utilities {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private static void help(Call call) {
-        String given = Keywords.lower(call.get(String.class, 0));
-        String word = given.endsWith("+") ? given.substring(0, given.length() - 1).strip() : given;
-        BiPredicate<String, String> isWanted =
-                (name, description) ->
-                        name.startsWith("apoc.")
-                                && Keywords.lower(
-                                                word.equals(given)
-                                                        ? name
-                                                        : name + " " + description)
-                                        .contains(word);
-        for (Procedure each : Procedures.BUILT_IN) {
-            if (isWanted.test(each.name(), each.description())) {
-                call.emit(
-                        "procedure",
-                        each.name(),
-                        each.description(),
-                        each.signature(),
-                        null,
-                        each.mode() != Procedure.Mode.READ,
-                        true,
-                        false);
-            }
-        }
-        FunctionLibrary.categories().values().stream()
-                .flatMap(List::stream)
-                .filter(each -> isWanted.test(each.name(), each.description()))
-                .forEach(each ->
-                        call.emit(
-                                "function",
-                                each.text().substring(0, each.name().length()),
-                                each.description(),
-                                each.text(),
-                                null,
-                                false,
-                                true,
-                                false));
     }
 
     private static void sleep(Call call) {

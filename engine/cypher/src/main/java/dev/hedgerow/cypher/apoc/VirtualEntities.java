@@ -10,10 +10,11 @@ import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.function.Arguments;
 import dev.hedgerow.cypher.function.CallContext;
-import dev.hedgerow.cypher.function.FunctionLibrary;
+import dev.hedgerow.cypher.function.FunctionRegistry;
 import dev.hedgerow.cypher.function.ScalarFunction;
 import dev.hedgerow.cypher.procedure.Call;
 import dev.hedgerow.cypher.procedure.Procedure;
+import dev.hedgerow.cypher.procedure.VirtualGraph;
 import dev.hedgerow.cypher.value.Names;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ final class VirtualEntities {
 
     private VirtualEntities() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "apoc.create.vNode(labels: LIST, props?: MAP): NODE", NODE, VirtualEntities::node);
         registry.add(
@@ -67,7 +68,10 @@ final class VirtualEntities {
         Map<String, Object> properties =
                 properties(optional(Object.class, NAME, arguments, 1, Map.of()));
         return context.statement()
-                .virtual(ENTITY_BYTES + ValueSizes.of(labels) + ValueSizes.of(properties))
+                .shared(
+                        VirtualGraph.class,
+                        VirtualGraph::new,
+                        ENTITY_BYTES + ValueSizes.of(labels) + ValueSizes.of(properties))
                 .node(id(context), labels, properties);
     }
 
@@ -75,7 +79,10 @@ final class VirtualEntities {
         Map<String, Object> properties =
                 properties(optional(Object.class, NAME, arguments, 2, Map.of()));
         return context.statement()
-                .virtual(ENTITY_BYTES + ValueSizes.of(properties))
+                .shared(
+                        VirtualGraph.class,
+                        VirtualGraph::new,
+                        ENTITY_BYTES + ValueSizes.of(properties))
                 .relationship(
                         id(context),
                         Names.one(arguments[1]),

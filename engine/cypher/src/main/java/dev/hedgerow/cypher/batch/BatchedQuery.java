@@ -136,7 +136,7 @@ public final class BatchedQuery {
                 planner.apply(detached(batch, variables(joined(List.of(INDEX), scope.columns())))));
     }
 
-    /** The query that runs a text with detached parameters; see {@link Batching}. */
+    /** The query that runs a text with detached parameters; see {@link ProcedureBatches}. */
     private static List<Clause> nested(String procedure) {
         return List.of(call(procedure, new Parameter(ROWS, AT)), returned(List.of(ROW.name())));
     }
@@ -223,7 +223,8 @@ public final class BatchedQuery {
                 }
                 case ProcedureStage stage -> {
                     var batching =
-                            new Batching(transactions, stage.reader(), stage.writer(), budget);
+                            new ProcedureBatches(
+                                    transactions, stage.reader(), stage.writer(), budget);
                     rows = batching.run(stage.input(), with(parameters, rows));
                     counters = counters.plus(batching.counters());
                 }

@@ -67,8 +67,8 @@ public final class Execution {
     }
 
     /** Counts the changes of this execution, which is a nested query, as those of another. */
-    public void writeFor(Execution outer) {
-        writer = outer.writer();
+    public void writeFor(CountedWriter outer) {
+        writer = outer;
     }
 
     /** Registers what stops the helpers of an operator when the query ends, however it ends. */

@@ -27,7 +27,7 @@ final class ConversionFunctions {
 
     private ConversionFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         conversion(registry, "toInteger", "INTEGER", ConversionFunctions::integer);
         conversion(registry, "toFloat", "FLOAT", ConversionFunctions::real);
         conversion(registry, "toBoolean", "BOOLEAN", ConversionFunctions::truth);
@@ -36,7 +36,7 @@ final class ConversionFunctions {
 
     /** A conversion, the form that gives null for unsuitable types, and the one for lists. */
     private static void conversion(
-            FunctionLibrary.Registry registry,
+            FunctionRegistry registry,
             String name,
             String type,
             Function<Object, @Nullable Object> conversion) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class EntityFunctions {
     private EntityFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "elementId(element: NODE | RELATIONSHIP): STRING",
                 "The id of a node or relationship.",
@@ -69,7 +69,7 @@ final class EntityFunctions {
                 (_, a) -> (long) path("length", a[0]).relationships().size());
     }
 
-    static void registerOperators(FunctionLibrary.Registry registry) {
+    static void registerOperators(FunctionRegistry registry) {
         registry.add(
                 DynamicLabels.HAS_ALL + "(entity: ANY, names: ANY)",
                 "",

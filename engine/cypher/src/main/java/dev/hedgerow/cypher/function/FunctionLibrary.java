@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher.function;
 
-import dev.hedgerow.cypher.apoc.Apoc;
 import dev.hedgerow.cypher.apoc.ApocAggregates;
+import dev.hedgerow.cypher.apoc.ApocFunctions;
 import dev.hedgerow.cypher.value.Comparisons;
 import dev.hedgerow.cypher.value.CypherType;
 import java.text.Normalizer;
@@ -64,7 +64,7 @@ public final class FunctionLibrary {
         TemporalFunctions.register(strict("Dates, times and durations"));
         VectorFunctions.register(strict("Vectors"));
         PointFunctions.register(strict("Points"));
-        Registry lenient = registry("Nulls and types", false);
+        FunctionRegistry lenient = registry("Nulls and types", false);
         lenient.add(
                 "coalesce(value: ANY, ...): ANY",
                 "The first argument that is not null.",
@@ -78,9 +78,9 @@ public final class FunctionLibrary {
                 "Null if both are equal, otherwise the first.",
                 (_, a) -> Objects.equals(Comparisons.equal(a[0], a[1]), true) ? null : a[0]);
         ListFunctions.registerLenient(lenient);
-        Apoc.registerFunctions(FunctionLibrary::registry);
+        ApocFunctions.register(FunctionLibrary::registry);
         ApocAggregates.SIGNATURES.forEach(signature -> declare("APOC: aggregates", signature));
-        Registry operators =
+        FunctionRegistry operators =
                 (text, description, body) -> {
                     var signature = new Signature(text, description);
                     SIGNATURES.put(signature.name(), signature);
@@ -118,19 +118,11 @@ public final class FunctionLibrary {
 
     private FunctionLibrary() {}
 
-    /** Adds functions of one category. */
-    public interface Registry {
-        /**
-         * @param signature in the notation of {@link Signature}
-         */
-        void add(String signature, String description, ScalarFunction.Body body);
-    }
-
-    private static Registry strict(String category) {
+    private static FunctionRegistry strict(String category) {
         return registry(category, true);
     }
 
-    private static Registry registry(String category, boolean strict) {
+    private static FunctionRegistry registry(String category, boolean strict) {
         return (text, description, body) -> {
             var signature = new Signature(text, description);
             declare(category, signature);

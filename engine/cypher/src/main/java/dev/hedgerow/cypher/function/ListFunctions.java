@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ListFunctions {
     private ListFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "size(value: LIST | STRING | VECTOR): INTEGER",
                 "The number of elements, code points or dimensions.",
@@ -61,7 +61,7 @@ public final class ListFunctions {
         registerCollections(registry);
     }
 
-    private static void registerCollections(FunctionLibrary.Registry registry) {
+    private static void registerCollections(FunctionRegistry registry) {
         registry.add(
                 "coll.distinct(list: LIST): LIST",
                 "The first of all equal elements.",
@@ -101,7 +101,7 @@ public final class ListFunctions {
                 (context, a) -> least(list("coll.max", a[0]), order(context.budget()).reversed()));
     }
 
-    static void registerLenient(FunctionLibrary.Registry registry) {
+    static void registerLenient(FunctionRegistry registry) {
         registry.add(
                 "coll.insert(list: LIST, index: INTEGER, value: ANY): LIST",
                 "The list with one more element, which can be null.",

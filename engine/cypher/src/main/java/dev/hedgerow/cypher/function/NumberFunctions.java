@@ -17,7 +17,7 @@ final class NumberFunctions {
 
     private NumberFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add("pi(): FLOAT", "The constant π.", (_, _) -> Math.PI);
         registry.add("e(): FLOAT", "Euler's number.", (_, _) -> Math.E);
         registry.add(
@@ -47,7 +47,7 @@ final class NumberFunctions {
         registerSimple(registry);
     }
 
-    private static void registerSimple(FunctionLibrary.Registry registry) {
+    private static void registerSimple(FunctionRegistry registry) {
         simple(registry, "ceil", "Rounds up.", Math::ceil);
         simple(registry, "floor", "Rounds down.", Math::floor);
         simple(registry, "sqrt", "The square root.", Math::sqrt);
@@ -80,7 +80,7 @@ final class NumberFunctions {
     }
 
     private static void simple(
-            FunctionLibrary.Registry registry,
+            FunctionRegistry registry,
             String name,
             String description,
             DoubleUnaryOperator function) {

@@ -7,7 +7,7 @@ import dev.hedgerow.cypher.value.Points;
 final class PointFunctions {
     private PointFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "point(fields: MAP): POINT",
                 "From `x`, `y` and `z`, or `longitude`, `latitude` and `height`; `crs` or `srid` is optional.",

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class TemporalFunctions {
     private TemporalFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         constructors(registry, "date", "DATE", TemporalType.DATE);
         constructors(registry, "localtime", "LOCAL TIME", TemporalType.LOCAL_TIME);
         constructors(registry, "time", "ZONED TIME", TemporalType.TIME);
@@ -65,7 +65,7 @@ final class TemporalFunctions {
     }
 
     private static void constructors(
-            FunctionLibrary.Registry registry, String name, String result, TemporalType type) {
+            FunctionRegistry registry, String name, String result, TemporalType type) {
         registry.add(
                 name + "(value?: STRING | MAP | TEMPORAL, pattern?: STRING): " + result,
                 "From ISO 8601, a string in a pattern, components or another temporal value; by default the current time.",
@@ -159,7 +159,7 @@ final class TemporalFunctions {
     }
 
     private static void between(
-            FunctionLibrary.Registry registry, String name, String units, Durations.Unit unit) {
+            FunctionRegistry registry, String name, String units, Durations.Unit unit) {
         registry.add(
                 name + "(from: TEMPORAL, to: TEMPORAL): DURATION",
                 "The difference in " + units + ".",

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TextFunctions {
     private TextFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         for (String name : new String[] {"toUpper", "upper"}) {
             registry.add(
                     name + "(input: STRING): STRING",
@@ -92,7 +92,7 @@ public final class TextFunctions {
         return joined.toString();
     }
 
-    private static void registerEdits(FunctionLibrary.Registry registry) {
+    private static void registerEdits(FunctionRegistry registry) {
         registry.add(
                 "ltrim(input: STRING, characters?: STRING): STRING",
                 "Removes leading whitespace, or the given characters.",

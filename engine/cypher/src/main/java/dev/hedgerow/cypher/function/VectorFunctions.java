@@ -12,7 +12,7 @@ final class VectorFunctions {
 
     private VectorFunctions() {}
 
-    static void register(FunctionLibrary.Registry registry) {
+    static void register(FunctionRegistry registry) {
         registry.add(
                 "vector.similarity.cosine(a: VECTOR | LIST, b: VECTOR | LIST): FLOAT",
                 "(1 + cosine) / 2, from 0 to 1; null for a zero vector.",

@@ -18,6 +18,7 @@ import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,7 @@ public record CallProcedure(
         return new RowOperator(input, execution) {
             private final Reservation memory = new Reservation(execution.budget());
             private Batch out = execution.batch();
-            private Iterator<List<@Nullable Object>> rows =
-                    List.<List<@Nullable Object>>of().iterator();
+            private Iterator<List<@Nullable Object>> rows = Collections.emptyIterator();
 
             {
                 execution.onEnd(this::close);
@@ -84,7 +84,7 @@ public record CallProcedure(
             public void open() {
                 super.open();
                 close();
-                rows = List.<List<@Nullable Object>>of().iterator();
+                rows = Collections.emptyIterator();
             }
 
             @Override
@@ -117,19 +117,19 @@ public record CallProcedure(
                 if (in == null) {
                     return false;
                 }
-                var values = new ArrayList<@Nullable Object>();
-                for (CompiledExpression argument : arguments) {
-                    values.add(argument.evaluator().value(execution, in, row));
-                }
                 close();
-                rows = call(values, execution, memory);
+                rows = call(in, row, execution, memory);
                 return true;
             }
         };
     }
 
     private Iterator<List<@Nullable Object>> call(
-            List<@Nullable Object> values, Execution execution, Reservation memory) {
+            Batch in, int row, Execution execution, Reservation memory) {
+        var values = new ArrayList<@Nullable Object>();
+        for (CompiledExpression argument : arguments) {
+            values.add(argument.evaluator().value(execution, in, row));
+        }
         try {
             return Call.rows(
                     procedure, values, execution, memory, text -> execution.remark(this, text));

@@ -8,18 +8,22 @@ import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.execution.Execution;
+import dev.hedgerow.cypher.function.NestedQuery;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
+import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.cypher.value.Reservation;
 import dev.hedgerow.cypher.value.ValueFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -274,5 +278,46 @@ public final class Call {
 
     public RuntimeException failure(String sentence) {
         return CypherError.PROCEDURE_CALL_FAILED.of(procedure.name() + ": " + sentence);
+    }
+
+    /**
+     * Makes the rows of a query those of a procedure with one column. One that only reads runs as
+     * they are needed.
+     */
+    public void emitQuery(
+            NestedQuery.Text text, boolean mayWrite, Function<MapValue, @Nullable Object> column) {
+        var query =
+                execution
+                        .context()
+                        .statement()
+                        .queries()
+                        .open(execution.context(), text, mayWrite ? execution.writer() : null);
+        if (mayWrite) {
+            try (query) {
+                query.forEach(row -> emit(column.apply(row)));
+                query.finish();
+            }
+            return;
+        }
+        stream(
+                new Cursor() {
+                    @Override
+                    public boolean hasNext() {
+                        return query.hasNext();
+                    }
+
+                    @Override
+                    public List<@Nullable Object> next() {
+                        List<@Nullable Object> row =
+                                Collections.singletonList(column.apply(query.next()));
+                        reserve(ValueSizes.of(row));
+                        return row;
+                    }
+
+                    @Override
+                    public void close() {
+                        query.close();
+                    }
+                });
     }
 }

@@ -4,6 +4,7 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
+import dev.hedgerow.cypher.function.NestedQuery;
 import dev.hedgerow.cypher.value.Budget;
 import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
@@ -65,7 +66,7 @@ public final class DetachedValues {
                         call.typed(String.class, "query", call.list(0).getFirst()),
                         parameters,
                         false);
-        NestedQuery.emit(call, query, mayWrite, row -> detached(row, call.budget()));
+        call.emitQuery(query, mayWrite, row -> detached(row, call.budget()));
     }
 
     public static @Nullable Object detached(@Nullable Object value, Budget budget) {

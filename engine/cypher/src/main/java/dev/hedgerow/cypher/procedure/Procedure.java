@@ -25,7 +25,7 @@ public record Procedure(
         /** Indexes and constraints. */
         SCHEMA,
         /**
-         * The graph, in transactions of its own; see {@link dev.hedgerow.cypher.batch.Batching}.
+         * The graph, in transactions of its own; see {@link dev.hedgerow.cypher.batch.BatchRunner}.
          */
         BATCHES
     }

@@ -33,16 +33,16 @@ final class GrammarCoverageTest {
     private static final Map<String, String> REJECTED =
             Map.ofEntries(
                     Map.entry("localDefinition", "DEFINE FUNCTION f() = 1 RETURN 1"),
-                    Map.entry("useClause", "USE other RETURN 1"),
+                    Map.entry("terminateCommand", "TERMINATE TRANSACTION 'a'"),
+                    Map.entry("showCurrentUser", "SHOW CURRENT USER"),
+                    Map.entry("showTransactions", "SHOW TRANSACTIONS"),
+                    Map.entry("showDatabase", "SHOW DATABASES"),
+                    Map.entry("useClause", "USE graph.byName('a') RETURN 1"),
                     Map.entry(
                             "subqueryInTransactionsDisjointByParameters",
                             "CALL () { CREATE () } IN CONCURRENT TRANSACTIONS DISJOINT BY AUTO"),
-                    Map.entry("terminateCommand", "TERMINATE TRANSACTION 'a'"),
                     Map.entry("showCurrentGraphTypeCommand", "SHOW CURRENT GRAPH TYPE"),
-                    Map.entry("showCurrentUser", "SHOW CURRENT USER"),
                     Map.entry("showSettings", "SHOW SETTINGS"),
-                    Map.entry("showTransactions", "SHOW TRANSACTIONS"),
-                    Map.entry("showDatabase", "SHOW DATABASES"),
                     Map.entry("mapComprehension", "RETURN {k: v IN {a: 1} | k: v}"),
                     Map.entry("obfuscatedLiteral", "RETURN ******"),
                     Map.entry("allReduceExpressionInvalidArguments", "RETURN allReduce(1, 2)"));
@@ -59,7 +59,7 @@ final class GrammarCoverageTest {
             assertThat(parts(query)).as(query).anyMatch(each -> each.endsWith(": " + rule));
             assertThatThrownBy(() -> TestEngine.rows(new MemoryGraph(), query))
                     .as(query)
-                    .hasMessageContaining("not supported");
+                    .hasMessageMatching("(?s).*not (supported|allowed here).*");
         });
     }
 

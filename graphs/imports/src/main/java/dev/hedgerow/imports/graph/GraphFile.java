@@ -67,12 +67,12 @@ public final class GraphFile {
                 List.of(violation));
     }
 
-    private interface Reading {
+    private interface ByteReader {
         void read(InputStream bytes) throws IOException;
     }
 
     /** An {@link IllegalArgumentException} is a problem of the current line. */
-    private void read(Reading reading) {
+    private void read(ByteReader reading) {
         line = 1;
         try (InputStream bytes = new Counted(Compression.open(path))) {
             reading.read(bytes);

@@ -119,6 +119,13 @@ final class WebSocketUpgrade extends ByteToMessageDecoder {
             }
         }
 
+        /** Without the frame, clients can drop the last message. */
+        @Override
+        public void close(ChannelHandlerContext context, ChannelPromise promise) {
+            var _ = context.writeAndFlush(new CloseWebSocketFrame());
+            var _ = context.close(promise);
+        }
+
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
             var _ =

@@ -7,9 +7,9 @@ import dev.hedgerow.api.StoredQueryEndpoints;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.http.Handler;
+import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.Handler;
-import dev.hedgerow.server.http.HttpCall;
 import java.util.Set;
 
 /**

@@ -1,10 +1,10 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.http.HttpCall;
+import dev.hedgerow.http.HttpRoute;
+import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.server.http.HttpCall;
-import dev.hedgerow.server.http.HttpRoute;
-import dev.hedgerow.server.http.LocalRequests;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson3.JacksonMcpJsonMapper;

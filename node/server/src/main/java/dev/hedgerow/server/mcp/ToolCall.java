@@ -1,7 +1,7 @@
 package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.Endpoint;
-import dev.hedgerow.server.http.LocalRequests;
+import dev.hedgerow.http.LocalRequests;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.LocalRequests;
 import io.modelcontextprotocol.common.McpTransportContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

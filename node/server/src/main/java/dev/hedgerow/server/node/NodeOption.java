@@ -367,7 +367,11 @@ public enum NodeOption {
 
     /** Whether the flag has no value: {@code --insecure}. */
     boolean isFlag() {
-        return this == INSECURE || this == ON_VOLUME || this == UNSIGNED || this == TLS;
+        return this == INSECURE
+                || this == ON_VOLUME
+                || this == UNSIGNED
+                || this == TLS
+                || this == BOLT_ANONYMOUS;
     }
 
     /** Whether its value is never shown. */

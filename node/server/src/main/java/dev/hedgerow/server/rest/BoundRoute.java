@@ -6,7 +6,7 @@ import dev.hedgerow.api.RequestFormat.Part;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.server.http.HttpCall;
+import dev.hedgerow.http.HttpCall;
 import java.util.Optional;
 
 /** A route with what it takes to create its request record from a call. */

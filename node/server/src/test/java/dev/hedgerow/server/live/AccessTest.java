@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.dynamodb.ApiAction;
-import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.http.Limits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -233,8 +233,8 @@ class AccessTest {
                 Thread.onSpinWait();
             }
 
-            assertThat(server.ask(reader, "DELETE", path, null).code()).isEqualTo("forbidden");
-            assertThat(server.ask(other, "DELETE", path, null).code()).isEqualTo("forbidden");
+            assertThat(server.ask(reader, "DELETE", path, null).status()).isEqualTo(404);
+            assertThat(server.ask(other, "DELETE", path, null).status()).isEqualTo(404);
             assertThat(server.ask(writer, "DELETE", path, null).status()).isEqualTo(200);
             assertThat(answer.get().code()).isEqualTo("cancelled");
         }

@@ -14,7 +14,7 @@ import dev.hedgerow.bolt.packstream.PackStreamWriter;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
-import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.http.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
-import dev.hedgerow.server.http.limit.Limits;
+import dev.hedgerow.http.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

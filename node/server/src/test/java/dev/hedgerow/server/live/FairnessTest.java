@@ -75,8 +75,8 @@ class FairnessTest {
             running().forEach(query -> server.delete("/v1/queries/" + query.get("id").asString()));
             assertThat(answer.status()).as(answer.body()).isEqualTo(200);
             assertThat(foreign.code())
-                    .as("only its owner or an administrator cancels a query")
-                    .isEqualTo("forbidden");
+                    .as("only its owner or an administrator sees and cancels a query")
+                    .isEqualTo("entity_not_found");
         }
     }
 

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.server.http.HttpRoute;
+import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.time.Duration;
 import java.util.List;

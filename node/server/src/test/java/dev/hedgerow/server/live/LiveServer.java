@@ -7,13 +7,13 @@ import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.embeddings.ModelSettings;
+import dev.hedgerow.http.HttpRoute;
+import dev.hedgerow.http.HttpServer;
+import dev.hedgerow.http.Limits;
+import dev.hedgerow.http.Routes;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.cell.Gateway;
-import dev.hedgerow.server.http.HttpRoute;
-import dev.hedgerow.server.http.HttpServer;
-import dev.hedgerow.server.http.Routes;
-import dev.hedgerow.server.http.limit.Limits;
 import dev.hedgerow.server.mcp.McpRoute;
 import dev.hedgerow.server.node.ClusterStart;
 import dev.hedgerow.server.node.ConfigurationReader;
@@ -230,7 +230,7 @@ final class LiveServer implements AutoCloseable {
                         new NodeConfiguration.QuerySettings(
                                 30,
                                 Duration.ofSeconds(1),
-                                List.of(),
+                                flagged.queries().csvFolders(),
                                 List.of(),
                                 ModelSettings.parse(mode.models()),
                                 URI.create("http://hub.invalid")),

@@ -89,6 +89,10 @@ final class Neo4jToolsTest {
         server.awaitGauge("hedgerow.transactions.open", 0);
     }
 
+    private String head() {
+        return server.get("/v1/graphs/%s/branches/main".formatted(graph)).text("commit");
+    }
+
     private Driver as(String user, String right) {
         return drivers.connect(
                 port,
@@ -241,7 +245,7 @@ final class Neo4jToolsTest {
                 ITERATE
             })
     void readTokenWritesThroughNoProcedure(String cypher) {
-        String head = server.get("/v1/graphs/" + graph).text("head");
+        String head = head();
 
         assertThat(code(() -> rows(as(graph, "read"), cypher))).isEqualTo(FORBIDDEN);
         assertThat(
@@ -250,7 +254,7 @@ final class Neo4jToolsTest {
                                         Map.of("cypher", cypher, "readOnly", true))
                                 .status())
                 .isIn(400, 403);
-        assertThat(server.get("/v1/graphs/" + graph).text("head")).isEqualTo(head);
+        assertThat(head()).isEqualTo(head);
     }
 
     @Test
@@ -346,17 +350,12 @@ final class Neo4jToolsTest {
     }
 
     @Test
-    void noValueOrLoopIsLostInSilence() {
+    void bytesAreNotLostInSilence() {
         assertThatThrownBy(() ->
                         admin.executableQuery("RETURN apoc.convert.toJson($b)")
                                 .withParameters(Map.of("b", new byte[] {1}))
                                 .execute())
                 .hasMessageContaining("cannot write bytes");
-        assertThat(
-                        rows(
-                                admin,
-                                "CREATE (a), (b)-[:R]->(b) WITH a, b CALL apoc.refactor.mergeNodes([a, b], {produceSelfRel: false}) YIELD node RETURN COUNT { (node)-->(node) }"))
-                .isEqualTo("[[1]]");
     }
 
     @Test

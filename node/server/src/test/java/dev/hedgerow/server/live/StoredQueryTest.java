@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.bolt.BoltLimits;
-import dev.hedgerow.server.http.HttpRoute;
+import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.server.http.HttpRoute;
+import dev.hedgerow.http.HttpRoute;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

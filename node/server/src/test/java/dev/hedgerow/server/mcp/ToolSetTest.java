@@ -3,10 +3,10 @@ package dev.hedgerow.server.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.server.http.LocalRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

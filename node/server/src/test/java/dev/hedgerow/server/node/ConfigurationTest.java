@@ -168,14 +168,13 @@ class ConfigurationTest {
     @Test
     void boltIsAnonymousOnlyOnLoopbackAndOriginsHaveNoPath() {
         assertThat(
-                        read("--bolt-anonymous", "true", "--bolt-origins", "http://a:1,https://b")
+                        read("--bolt-anonymous", "--bolt-origins", "http://a:1,https://b")
                                 .listening()
                                 .bolt())
                 .contains(
                         new NodeConfiguration.Bolt(
                                 7687, false, Set.of("http://a:1", "https://b"), true));
-        assertThatThrownBy(() ->
-                        read("--bolt-anonymous", "true", "--bind", "0.0.0.0", "--insecure", "true"))
+        assertThatThrownBy(() -> read("--bolt-anonymous", "--bind", "0.0.0.0", "--insecure"))
                 .hasMessageContaining("all rights");
         assertThatThrownBy(() -> read("--bolt-origins", "http://a/"))
                 .hasMessageContaining("origins");

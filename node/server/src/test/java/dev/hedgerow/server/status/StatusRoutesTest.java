@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.api.NodeStatus.Version;
+import dev.hedgerow.http.HttpServer;
+import dev.hedgerow.http.Limits;
+import dev.hedgerow.http.Routes;
 import dev.hedgerow.kernel.Environment;
-import dev.hedgerow.server.http.HttpServer;
-import dev.hedgerow.server.http.Routes;
-import dev.hedgerow.server.http.limit.Limits;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.net.InetAddress;

@@ -1,0 +1,88 @@
+package dev.hedgerow.http;
+
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * The body of a request with limits of length and of the time that the sender takes. Only the time
+ * of waiting for the sender counts, so a slow consumer of an upload does not end it.
+ */
+final class Body extends FilterInputStream {
+    private final long bytesMax;
+    private final MinimumRate minimumRate;
+    private final Clock clock;
+    private long count;
+    private long paced;
+    private long waitedNanos;
+
+    /**
+     * The minimum speed of a body.
+     *
+     * @param bytes that must arrive in the time; the complete body if it is shorter
+     */
+    record MinimumRate(long bytes, Duration time) {}
+
+    Body(InputStream in, long bytesMax, MinimumRate minimumRate, Clock clock) {
+        super(in);
+        this.bytesMax = bytesMax;
+        this.minimumRate = minimumRate;
+        this.clock = clock;
+    }
+
+    @Override
+    public int read() throws IOException {
+        long begun = clock.nanos();
+        int read = super.read();
+        count(read < 0 ? -1 : 1, begun);
+        return read;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        long begun = clock.nanos();
+        int read = super.read(target, offset, length);
+        count(read, begun);
+        return read;
+    }
+
+    /**
+     * Leaves the rest to {@link BodyRest}. Otherwise Jetty would fail the request and reset the
+     * connection.
+     */
+    @Override
+    public void close() {}
+
+    private void count(int read, long begun) {
+        if (read < 0) {
+            return;
+        }
+        count += read;
+        if (count > bytesMax) {
+            throw tooLarge(bytesMax);
+        }
+        paced += read;
+        waitedNanos += clock.nanos() - begun;
+        if (paced >= minimumRate.bytes()) {
+            paced = 0;
+            waitedNanos = 0;
+        } else if (waitedNanos > minimumRate.time().toNanos()) {
+            throw HedgerowException.of(
+                    Failure.DEADLINE_EXCEEDED,
+                    "The body did not arrive within %d seconds: try again, or send it in parts"
+                            .formatted(minimumRate.time().toSeconds()));
+        }
+    }
+
+    static HedgerowException tooLarge(long bytesMax) {
+        return HedgerowException.of(
+                Failure.REQUEST_TOO_LARGE,
+                "The body is longer than the %,d bytes that are allowed here".formatted(bytesMax),
+                Map.of("bytesMax", bytesMax));
+    }
+}

@@ -1,0 +1,266 @@
+package dev.hedgerow.http;
+
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.kernel.AdmissionControl;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Passes requests from Jetty to their handlers, and responses back.
+ *
+ * <p>Jetty's threads only parse headers and write data that is ready. Each call runs on a virtual
+ * thread. So slow calls and clients never prevent Jetty from accepting connections, from enforcing
+ * timeouts and from answering probes.
+ */
+final class JettyHandler extends Handler.Abstract.NonBlocking {
+    private static final System.Logger LOG = System.getLogger("dev.hedgerow.requests");
+    private static final Duration SLOW = Duration.ofSeconds(1);
+
+    private final HttpServer.Settings settings;
+    private final Routes routes;
+    private final Environment environment;
+    private final Clock clock;
+    private final Ids ids;
+    private final AdmissionControl admissionControl;
+    private final ConnectionTracker connections;
+    private final Quota memory;
+    private final JsonBodies json;
+    private final Meters meters;
+
+    JettyHandler(
+            HttpServer.Settings settings,
+            Routes routes,
+            Environment environment,
+            AdmissionControl admissionControl,
+            ConnectionTracker connections,
+            MeterRegistry registry) {
+        this.settings = settings;
+        this.routes = routes;
+        this.environment = environment;
+        this.clock = environment.clock();
+        this.ids = new Ids(environment);
+        this.admissionControl = admissionControl;
+        this.connections = connections;
+        Limits.Bodies bodies = settings.limits().bodies();
+        this.memory = new Quota("the node", Integer.MAX_VALUE, bodies.memoryMax());
+        this.json = new JsonBodies(bodies.depthMax());
+        this.meters =
+                new Meters(registry, admissionControl::running, connections::count, memory::bytes);
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        EndPoint connection = connection(request);
+        connections.requestBegan(connection);
+        Request.addCompletionListener(request, _ -> connections.requestEnded(connection));
+        Routes.Match match = match(request);
+        var writer = new ReplyWriter(request, response, json, admissionControl, connections);
+        if (match instanceof Routes.Match.Found found && found.route().probe()) {
+            long begun = clock.nanos();
+            Reply reply = probe(request, found);
+            Duration took = Duration.ofNanos(clock.nanos() - begun);
+            meters.count(request.getMethod(), found.route().path(), reply.status(), took);
+            writer.writeLater(reply, callback);
+        } else {
+            environment.threads().start("http", () -> run(request, response, writer, callback));
+        }
+        return true;
+    }
+
+    private static EndPoint connection(Request request) {
+        return request.getConnectionMetaData().getConnection().getEndPoint();
+    }
+
+    private Routes.Match match(Request request) {
+        return routes.match(request.getMethod(), request.getHttpURI().getPath());
+    }
+
+    /** Answers a probe on Jetty's thread. */
+    private Reply probe(Request request, Routes.Match.Found found) {
+        try (var reservation = new Reservation()) {
+            checkAddress(request);
+            admissionControl.checkOpen();
+            return found.route().handler().handle(call(request, found, reservation));
+        } catch (HedgerowException e) {
+            return Problems.reply(e);
+        } catch (RuntimeException | AssertionError e) {
+            return Problems.reply(unexpected(e, request));
+        }
+    }
+
+    private void run(Request request, Response response, ReplyWriter writer, Callback callback) {
+        long begun = clock.nanos();
+        Outcome outcome = new Outcome();
+        Throwable failure = null;
+        try {
+            serve(request, writer, outcome);
+        } catch (ClientDisconnected | IOException e) {
+            outcome.disconnected = true;
+            failure = e;
+        } catch (RuntimeException | Error e) {
+            LOG.log(Level.ERROR, "request %s could not be answered".formatted(line(request)), e);
+            failure = e;
+        }
+        // after that, request and response belong to the next call
+        Duration took = Duration.ofNanos(clock.nanos() - begun);
+        meters.count(request.getMethod(), outcome.route, response.getStatus(), took);
+        log(request, response.getStatus(), outcome, took);
+        if (failure == null) {
+            if (!BodyRest.endsWithWhatArrived(request)) {
+                connections.requestEnded(connection(request));
+                long bytesMax = settings.limits().bodies().jsonBytesMax();
+                BodyRest.discard(request, bytesMax, clock);
+            }
+            callback.succeeded();
+        } else {
+            callback.failed(failure);
+        }
+    }
+
+    private void serve(Request request, ReplyWriter writer, Outcome outcome) throws IOException {
+        boolean entered = false;
+        try (var reservation = new Reservation()) {
+            checkAddress(request);
+            Routes.Match match = match(request);
+            if (!(match instanceof Routes.Match.Found found)) {
+                writer.write(notFound(request, match), reservation);
+                return;
+            }
+            outcome.route = found.route().path();
+            admissionControl.acquire();
+            entered = true;
+            reservation.join(memory, "");
+            HttpCall call = call(request, found, reservation);
+            writer.write(found.route().handler().handle(call), reservation);
+        } catch (HedgerowException e) {
+            writeProblem(writer, e, request);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            if (e instanceof ClientDisconnected disconnected) {
+                throw disconnected;
+            }
+            writeProblem(writer, unexpected(e, request), request);
+        } finally {
+            if (entered) {
+                admissionControl.release();
+            }
+        }
+    }
+
+    private void checkAddress(Request request) {
+        boolean isSecure = request.getConnectionMetaData().isSecure();
+        if (settings.tls().isPresent() && !isSecure) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "This port uses TLS: the address begins with https://");
+        }
+        String host = Request.getServerName(request);
+        if (!settings.hosts().isEmpty() && !settings.hosts().contains(host)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "Requests for the host '%s' are not answered here".formatted(host));
+        }
+    }
+
+    private Reply notFound(Request request, Routes.Match match) {
+        String path = request.getHttpURI().getPath();
+        if (match instanceof Routes.Match.NoMethod other) {
+            String allowed = String.join(", ", other.allowed());
+            HedgerowException e =
+                    Call.invalid(
+                            "%s is not possible at %s, only %s"
+                                    .formatted(request.getMethod(), path, allowed));
+            var document = Problems.document(e).withStatus(405);
+            return new Reply.Json(405, document, Problems.TYPE, Map.of("Allow", allowed));
+        }
+        return Problems.reply(
+                HedgerowException.of(
+                        Failure.NOT_FOUND,
+                        "There is no route %s: /openapi.yaml lists all routes".formatted(path)));
+    }
+
+    private HttpCall call(Request request, Routes.Match.Found found, Reservation reservation) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        for (HttpField field : request.getHeaders()) {
+            headers.putIfAbsent(field.getName().toLowerCase(Locale.ROOT), field.getValue());
+        }
+        String query = request.getHttpURI().getQuery();
+        String origin =
+                "%s://%s"
+                        .formatted(
+                                request.isSecure()
+                                                || "https".equals(headers.get("x-forwarded-proto"))
+                                        ? "https"
+                                        : "http",
+                                request.getHttpURI().getAuthority());
+        var head =
+                new HttpCall.Head(
+                        request.getMethod(), request.getHttpURI().getPath(), headers, origin);
+        return new HttpCall(
+                head,
+                found.parameters(),
+                HttpCall.parsed(query == null ? "" : query),
+                new RequestContent(request, json, settings, reservation, clock));
+    }
+
+    private HedgerowException unexpected(Throwable e, Request request) {
+        String id = ids.body();
+        LOG.log(Level.ERROR, "request %s %s failed: %s".formatted(id, line(request), e), e);
+        return HedgerowException.of(
+                Failure.INTERNAL,
+                "An unexpected error, which is a bug in the node; its log has it as " + id,
+                Map.of("request", id));
+    }
+
+    private static void writeProblem(ReplyWriter writer, HedgerowException e, Request request)
+            throws IOException {
+        if (e.failure().kind().ours() && e.getCause() != null && e.failure() != Failure.MOVED) {
+            LOG.log(Level.WARNING, "%s: %s".formatted(line(request), e.getMessage()), e);
+        }
+        writer.fail(e);
+    }
+
+    private void log(Request request, int status, Outcome outcome, Duration took) {
+        String end = outcome.disconnected ? " (reader gone)" : "";
+        if (status == 500) {
+            LOG.log(
+                    Level.WARNING,
+                    "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+        } else if (took.compareTo(SLOW) > 0) {
+            LOG.log(
+                    Level.INFO,
+                    "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+        } else if (LOG.isLoggable(Level.DEBUG)) {
+            LOG.log(
+                    Level.DEBUG,
+                    "%s %s %s ms%s".formatted(line(request), status, took.toMillis(), end));
+        }
+    }
+
+    private static String line(Request request) {
+        return request.getMethod() + " " + request.getHttpURI().getPath();
+    }
+
+    /** The outcome of a request, for the log and metrics. */
+    private static final class Outcome {
+        String route = "none";
+        boolean disconnected;
+    }
+}

@@ -1,0 +1,139 @@
+package dev.hedgerow.http;
+
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.RequestFormat;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Form;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Requests to the routes of this process without a connection. They pass the same checks as others,
+ * and have the same responses. The request that causes them is the one that counts for quotas.
+ */
+public final class LocalRequests {
+    private static final int DEPTH_MAX = 64;
+
+    private final Routes routes;
+    private final JsonBodies json = new JsonBodies(DEPTH_MAX);
+
+    public LocalRequests(List<HttpRoute> routes) {
+        this.routes = new Routes(routes);
+    }
+
+    /**
+     * Returns the JSON object of the response.
+     *
+     * @param headers with names in lower case
+     * @throws HedgerowException the failure that would be a problem document
+     */
+    public <Q> Map<String, Object> send(
+            Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers) {
+        RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
+        Routes.Match.Found found = find(endpoint, encoded);
+        return json.object(content(found.route().handler().handle(call(found, encoded, headers))));
+    }
+
+    /** The call that {@link #send} would pass to the handler. */
+    public <Q> HttpCall call(Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers) {
+        RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
+        return call(find(endpoint, encoded), encoded, headers);
+    }
+
+    private Routes.Match.Found find(Endpoint<?, ?> endpoint, RequestFormat.Encoded request) {
+        if (routes.match(endpoint.method(), request.path()) instanceof Routes.Match.Found found) {
+            return found;
+        }
+        throw Call.invalid("A name in the path %s is empty".formatted(request.path()));
+    }
+
+    private HttpCall call(
+            Routes.Match.Found found, RequestFormat.Encoded request, Map<String, String> headers) {
+        var all = new LinkedHashMap<>(headers);
+        request.headers().forEach((name, value) -> all.put(name.toLowerCase(Locale.ROOT), value));
+        byte[] body = request.body().map(json::bytes).orElseGet(() -> new byte[0]);
+        return new HttpCall(
+                new HttpCall.Head(found.route().method(), request.path(), all, ""),
+                found.parameters(),
+                HttpCall.parsed(request.query()),
+                new LocalContent(body, request.body().isPresent()));
+    }
+
+    /**
+     * The JSON of a reply of this node or of another one.
+     *
+     * @throws HedgerowException if it is a problem document
+     */
+    public byte[] content(Reply reply) {
+        if (reply instanceof Reply.Json own) {
+            return json.bytes(own.value());
+        }
+        byte[] body =
+                switch (reply) {
+                    case Reply.Bytes whole -> whole.bytes();
+                    case Reply.Relay relay -> relay.readAll();
+                    default -> throw new IllegalArgumentException("The response is a stream");
+                };
+        if (reply.status() >= 400) {
+            throw Problems.parse(body);
+        }
+        return body;
+    }
+
+    /** The JSON object of the problem document for a failure. */
+    public Map<String, Object> problem(HedgerowException failure) {
+        return json.object(json.bytes(Problems.document(failure)));
+    }
+
+    private final class LocalContent implements HttpCall.Content {
+        private final byte[] body;
+        private final boolean present;
+
+        LocalContent(byte[] body, boolean present) {
+            this.body = body;
+            this.present = present;
+        }
+
+        @Override
+        public boolean present() {
+            return present;
+        }
+
+        @Override
+        public void chargeTo(Quota quota, String owner) {
+            // the request that causes this one counts
+        }
+
+        @Override
+        public <T> T json(Class<T> type) {
+            return json.read(body, type);
+        }
+
+        @Override
+        public byte[] bytes() {
+            return body;
+        }
+
+        @Override
+        public byte[] whole(long bytesMax) {
+            return body;
+        }
+
+        @Override
+        public InputStream stream() {
+            return new ByteArrayInputStream(body);
+        }
+
+        @Override
+        public Form form(String filePart) {
+            throw new IllegalArgumentException("The body is not a form");
+        }
+    }
+}

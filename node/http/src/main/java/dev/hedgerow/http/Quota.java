@@ -1,0 +1,129 @@
+package dev.hedgerow.http;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Running calls, and memory for their bodies and responses, limited for each owner. An owner is a
+ * token or a tenant; the node's own quota has one owner.
+ *
+ * <p>Only owners with running calls have an entry.
+ */
+public final class Quota {
+    private final String kind;
+    private final int callsMax;
+    private final long bytesMax;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<String, Usage> usages = new HashMap<>();
+
+    /** The current usage of an owner. */
+    private record Usage(int calls, long bytes) {
+        static final Usage NONE = new Usage(0, 0);
+    }
+
+    /**
+     * @param kind of the owners, for messages: {@code the token}
+     * @param bytesMax the memory for bodies and responses
+     */
+    public Quota(String kind, int callsMax, long bytesMax) {
+        this.kind = kind;
+        this.callsMax = callsMax;
+        this.bytesMax = bytesMax;
+    }
+
+    /**
+     * Counts a call of the owner, with its present memory. {@link #end} must follow.
+     *
+     * @throws HedgerowException OVERLOADED if the owner has the maximum number of running calls
+     */
+    void begin(String owner, long bytes) {
+        lock.lock();
+        try {
+            Usage usage = usages.getOrDefault(owner, Usage.NONE);
+            if (usage.calls() >= callsMax) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "%d requests of %s are running, which is the limit: try again when one has ended"
+                                .formatted(usage.calls(), named(owner)),
+                        Map.of("requestsMax", callsMax));
+            }
+            usages.put(owner, new Usage(usage.calls() + 1, usage.bytes() + bytes));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Adds to the memory of a call.
+     *
+     * @param held the present memory of the call
+     * @throws HedgerowException OVERLOADED if other calls use too much; REQUEST_TOO_LARGE if it
+     *     could never fit
+     */
+    void take(String owner, long held, long more) {
+        lock.lock();
+        try {
+            Usage usage = usages.getOrDefault(owner, Usage.NONE);
+            if (held + more > bytesMax) {
+                throw HedgerowException.of(
+                        Failure.REQUEST_TOO_LARGE,
+                        "The request needs more than the %,d MiB of memory that %s may use: send or ask for less at a time"
+                                .formatted(bytesMax >> 20, named(owner)),
+                        Map.of("memoryMax", bytesMax));
+            }
+            if (usage.bytes() + more > bytesMax) {
+                throw HedgerowException.of(
+                        Failure.OVERLOADED,
+                        "Other requests take the %,d MiB of memory that %s may use: try again"
+                                .formatted(bytesMax >> 20, named(owner)),
+                        Map.of("memoryMax", bytesMax));
+            }
+            usages.put(owner, new Usage(usage.calls(), usage.bytes() + more));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private String named(String owner) {
+        return owner.isEmpty() ? kind : kind + " " + owner;
+    }
+
+    /** Releases memory of a call that continues. */
+    void give(String owner, long bytes) {
+        lock.lock();
+        try {
+            Usage usage = usages.getOrDefault(owner, Usage.NONE);
+            usages.put(owner, new Usage(usage.calls(), usage.bytes() - bytes));
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Ends a call and releases its memory. */
+    void end(String owner, long bytes) {
+        lock.lock();
+        try {
+            Usage usage = usages.getOrDefault(owner, Usage.NONE);
+            if (usage.calls() <= 1) {
+                usages.remove(owner);
+            } else {
+                usages.put(owner, new Usage(usage.calls() - 1, usage.bytes() - bytes));
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** The used memory of all owners. */
+    public long bytes() {
+        lock.lock();
+        try {
+            return usages.values().stream().mapToLong(Usage::bytes).sum();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

@@ -1,0 +1,298 @@
+package dev.hedgerow.http;
+
+import dev.hedgerow.core.EventSink;
+import dev.hedgerow.core.LineSink;
+import dev.hedgerow.core.Problems;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.kernel.AdmissionControl;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.zip.CRC32;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import tools.jackson.core.JacksonException;
+
+/** Writes one response. A failure after its start becomes its last line or event. */
+final class ReplyWriter {
+    private static final int BUFFER = 32 << 10;
+
+    /** Smaller responses are not counted, because the number of calls is limited. */
+    private static final int SMALL = 64 << 10;
+
+    private static final byte[] BEAT = ":\n\n".getBytes(StandardCharsets.UTF_8);
+
+    private final Request request;
+    private final Response response;
+    private final JsonBodies json;
+    private final AdmissionControl admissionControl;
+    private final ConnectionTracker connections;
+    private Stage stage = Stage.NOT_BEGUN;
+    private OutputStream out = OutputStream.nullOutputStream();
+
+    private enum Stage {
+        NOT_BEGUN,
+        WHOLE,
+        LINES,
+        ARCHIVE,
+        EVENTS
+    }
+
+    ReplyWriter(
+            Request request,
+            Response response,
+            JsonBodies json,
+            AdmissionControl admissionControl,
+            ConnectionTracker connections) {
+        this.request = request;
+        this.response = response;
+        this.json = json;
+        this.admissionControl = admissionControl;
+        this.connections = connections;
+    }
+
+    /** Writes a complete response. Does not wait for the client. */
+    void writeLater(Reply reply, Callback callback) {
+        switch (reply) {
+            case Reply.Json body -> later(body, body.type(), json.bytes(body.value()), callback);
+            case Reply.Bytes body -> later(body, body.type(), body.bytes(), callback);
+            case Reply.Lines _, Reply.Relay _, Reply.Archive _, Reply.Events _ ->
+                    throw new IllegalArgumentException("a probe has no stream to answer with");
+        }
+    }
+
+    private void later(Reply reply, String type, byte[] bytes, Callback callback) {
+        head(reply, type);
+        response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes.length);
+        response.write(true, ByteBuffer.wrap(bytes), callback);
+    }
+
+    /**
+     * Writes a response. A complete response counts as used memory until the client has read it.
+     */
+    void write(Reply reply, Reservation reservation) throws IOException {
+        switch (reply) {
+            case Reply.Json body -> whole(body, body.type(), json.bytes(body.value()), reservation);
+            case Reply.Bytes body -> whole(body, body.type(), body.bytes(), reservation);
+            case Reply.Relay relay -> relay(relay);
+            case Reply.Lines lines -> {
+                begin(lines, "application/x-ndjson", Stage.LINES);
+                if (!isHead()) {
+                    lines.writing().write(new Lines());
+                }
+                out.close();
+            }
+            case Reply.Archive archive -> {
+                begin(archive, "application/zip", Stage.ARCHIVE);
+                if (!isHead()) {
+                    out = new ZipOutputStream(out);
+                    archive.files().accept(this::entry);
+                }
+                out.close();
+            }
+            case Reply.Events events -> {
+                begin(events, "text/event-stream", Stage.EVENTS);
+                if (!isHead()) {
+                    flush();
+                    events.telling().tell(new Events());
+                }
+                out.close();
+            }
+        }
+    }
+
+    /** Reports a failure: as a problem document, or at the end of a response that has begun. */
+    void fail(HedgerowException e) throws IOException {
+        var document = Problems.document(e);
+        switch (stage) {
+            case NOT_BEGUN, WHOLE -> {
+                response.reset();
+                write(Problems.reply(e), new Reservation());
+            }
+            case LINES -> {
+                new Lines().line(Map.of("problem", document));
+                out.close();
+            }
+            case ARCHIVE -> {
+                entry("problem.json", json.bytes(document));
+                out.close();
+            }
+            case EVENTS -> {
+                new Events().send("problem", document);
+                out.close();
+            }
+        }
+    }
+
+    private void whole(Reply reply, String type, byte[] bytes, Reservation reservation)
+            throws IOException {
+        if (bytes.length > SMALL) {
+            // memory for the value and its text
+            reservation.take(2L * bytes.length);
+        }
+        head(reply, type);
+        stage = Stage.WHOLE;
+        response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes.length);
+        new ResponseStream(request, response, connections).writeLast(bytes);
+    }
+
+    /**
+     * If the other node fails, so does this connection: the client must not take a part for the
+     * whole.
+     */
+    private void relay(Reply.Relay relay) throws IOException {
+        try (relay) {
+            head(relay, relay.type());
+            var stream = new ResponseStream(request, response, connections);
+            if (!isHead()) {
+                stream.flush();
+                relay.body().transferTo(stream);
+            }
+            stream.close();
+        }
+    }
+
+    /** Whether the request is a HEAD, whose response has the headers of a GET and no content. */
+    private boolean isHead() {
+        return HttpMethod.HEAD.is(request.getMethod());
+    }
+
+    private void begin(Reply reply, String type, Stage next) {
+        head(reply, type);
+        stage = next;
+        out = new BufferedOutputStream(new ResponseStream(request, response, connections), BUFFER);
+    }
+
+    private void head(Reply reply, String type) {
+        response.setStatus(reply.status());
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);
+        response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
+        response.getHeaders().put("X-Content-Type-Options", "nosniff");
+        reply.headers().forEach((name, value) -> response.getHeaders().put(name, value));
+        if (admissionControl.isClosed() || refusesForm() || (isWhole(reply) && hasRest())) {
+            response.getHeaders().put(HttpHeader.CONNECTION, "close");
+        }
+    }
+
+    /**
+     * Whether the response is complete. A stream can still read the body: a load does while it
+     * reports progress.
+     */
+    private static boolean isWhole(Reply reply) {
+        return reply instanceof Reply.Json || reply instanceof Reply.Bytes;
+    }
+
+    private boolean hasRest() {
+        return !BodyRest.endsWithWhatArrived(request);
+    }
+
+    private void flush() {
+        try {
+            out.flush();
+        } catch (IOException e) {
+            throw new ClientDisconnected(e);
+        }
+    }
+
+    private void bytes(byte[] bytes) {
+        try {
+            out.write(bytes);
+        } catch (IOException e) {
+            throw new ClientDisconnected(e);
+        }
+    }
+
+    /** Entries are not compressed, which would take CPU outside of any slot. */
+    private void entry(String name, byte[] content) {
+        var checksum = new CRC32();
+        checksum.update(content);
+        var entry = new ZipEntry(name);
+        entry.setMethod(ZipEntry.STORED);
+        entry.setSize(content.length);
+        entry.setCrc(checksum.getValue());
+        try {
+            ((ZipOutputStream) out).putNextEntry(entry);
+        } catch (IOException e) {
+            throw new ClientDisconnected(e);
+        }
+        bytes(content);
+        flush();
+    }
+
+    private void value(Object value) {
+        try {
+            json.write(out, value);
+        } catch (JacksonException e) {
+            if (e.getCause() instanceof IOException disconnected) {
+                throw new ClientDisconnected(disconnected);
+            }
+            throw e;
+        }
+    }
+
+    private final class Lines implements LineSink {
+        private static final byte[] END = {'\n'};
+
+        @Override
+        public void line(Object value) {
+            value(value);
+            bytes(END);
+        }
+
+        @Override
+        public void raw(byte[] line) {
+            bytes(line);
+            bytes(END);
+        }
+
+        @Override
+        public void flush() {
+            ReplyWriter.this.flush();
+        }
+    }
+
+    private final class Events implements EventSink {
+        @Override
+        public void send(String name, Object value) {
+            bytes(("event: " + name + "\ndata: ").getBytes(StandardCharsets.UTF_8));
+            value(value);
+            bytes("\n\n".getBytes(StandardCharsets.UTF_8));
+            flush();
+        }
+
+        @Override
+        public void position(String id) {
+            bytes(("id: " + id + "\n\n").getBytes(StandardCharsets.UTF_8));
+            flush();
+        }
+
+        @Override
+        public void beat() {
+            bytes(BEAT);
+            flush();
+        }
+
+        @Override
+        public boolean open() {
+            return !admissionControl.isClosed();
+        }
+    }
+
+    /**
+     * Whether an invalid form ends the connection. It does even if the form was received
+     * completely.
+     */
+    private boolean refusesForm() {
+        String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
+        return response.getStatus() >= 400 && type != null && type.startsWith("multipart/");
+    }
+}

@@ -1,0 +1,187 @@
+package dev.hedgerow.http;
+
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Form;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.JsonSize;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.MultiPart;
+import org.eclipse.jetty.http.MultiPartConfig;
+import org.eclipse.jetty.http.MultiPartFormData;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the body of a Jetty request within the limits. */
+final class RequestContent implements HttpCall.Content {
+    private static final int PARTS_MAX = 1000;
+    private static final int FIELD_BYTES_MAX = 16 << 10;
+    private static final int PART = 64 << 10;
+
+    private final Request request;
+    private final JsonBodies json;
+    private final HttpServer.Settings settings;
+    private final Reservation reservation;
+    private final Clock clock;
+    private byte @Nullable [] read;
+
+    RequestContent(
+            Request request,
+            JsonBodies json,
+            HttpServer.Settings settings,
+            Reservation reservation,
+            Clock clock) {
+        this.request = request;
+        this.json = json;
+        this.settings = settings;
+        this.reservation = reservation;
+        this.clock = clock;
+    }
+
+    @Override
+    public boolean present() {
+        return request.getLength() > 0
+                || request.getHeaders().contains(HttpHeader.TRANSFER_ENCODING);
+    }
+
+    @Override
+    public void chargeTo(Quota quota, String owner) {
+        reservation.join(quota, owner);
+    }
+
+    @Override
+    public <T> T json(Class<T> type) {
+        return json.read(bytes(), type);
+    }
+
+    @Override
+    public byte[] bytes() {
+        if (read != null) {
+            return read;
+        }
+        Limits.Bodies limits = settings.limits().bodies();
+        byte[] body = whole(limits.jsonBytesMax());
+        int values = JsonSize.values(body);
+        if (values > limits.valuesMax()) {
+            throw HedgerowException.of(
+                    Failure.REQUEST_TOO_LARGE,
+                    "The body has more than %,d values: send it in parts"
+                            .formatted(limits.valuesMax()),
+                    Map.of("valuesMax", limits.valuesMax()));
+        }
+        reservation.take(JsonSize.memory(values));
+        read = body;
+        return body;
+    }
+
+    @Override
+    public byte[] whole(long bytesMax) {
+        var minimumRate =
+                new Body.MinimumRate(Long.MAX_VALUE, settings.limits().timeouts().transfer());
+        var body = new ByteArrayOutputStream();
+        try (InputStream in = limited(bytesMax, minimumRate)) {
+            byte[] part;
+            do {
+                part = in.readNBytes(PART);
+                // the buffer grows by copying
+                reservation.take(2L * part.length);
+                body.write(part);
+            } while (part.length == PART);
+            return body.toByteArray();
+        } catch (IOException e) {
+            throw HedgerowException.causedBy(
+                    e, Failure.INVALID_REQUEST, "The body ended before it was complete");
+        }
+    }
+
+    @Override
+    public InputStream stream() {
+        Limits limits = settings.limits();
+        return limited(
+                limits.bodies().uploadBytesMax(),
+                new Body.MinimumRate(PART, limits.timeouts().transfer()));
+    }
+
+    private InputStream limited(long bytesMax, Body.MinimumRate minimumRate) {
+        if (request.getLength() > bytesMax) {
+            throw Body.tooLarge(bytesMax);
+        }
+        return new Body(Content.Source.asInputStream(request), bytesMax, minimumRate, clock);
+    }
+
+    @Override
+    public Form form(String filePart) {
+        long bytesMax = settings.limits().bodies().uploadBytesMax();
+        long length = request.getLength() < 0 ? bytesMax : request.getLength();
+        // fields and small files are in memory, others on disk
+        reservation.take(Math.min(length, (long) PARTS_MAX * FIELD_BYTES_MAX));
+        String type = String.valueOf(request.getHeaders().get(HttpHeader.CONTENT_TYPE));
+        MultiPartConfig config =
+                new MultiPartConfig.Builder()
+                        .location(settings.folder())
+                        .maxParts(PARTS_MAX)
+                        .maxSize(bytesMax)
+                        .maxPartSize(bytesMax)
+                        .maxMemoryPartSize(FIELD_BYTES_MAX)
+                        .useFilesForPartsWithoutFileName(false)
+                        .build();
+        try {
+            Content.Source body = Content.Source.from(stream());
+            return form(MultiPartFormData.getParts(body, request, type, config), filePart);
+        } catch (RuntimeException e) {
+            // otherwise Jetty requests the form again after the call, and fails
+            request.removeAttribute(MultiPartFormData.class.getName());
+            throw unreadable(e);
+        }
+    }
+
+    private static Form form(MultiPartFormData.Parts parts, String filePart) {
+        var form = new Form(parts::close);
+        try {
+            for (MultiPart.Part part : parts) {
+                String name = part.getName();
+                String file = part.getFileName();
+                if (filePart.equals(name)) {
+                    if (file == null || file.isEmpty()) {
+                        throw Call.invalid(
+                                "A part '%s' of the form has no file name".formatted(name));
+                    }
+                    form.add(
+                            new Form.File(
+                                    file,
+                                    part.getLength(),
+                                    () ->
+                                            Content.Source.asInputStream(
+                                                    part.createContentSource())));
+                } else if (name != null) {
+                    form.add(name, part.getContentAsString(StandardCharsets.UTF_8));
+                }
+            }
+            return form;
+        } catch (RuntimeException e) {
+            form.close();
+            throw e;
+        }
+    }
+
+    /** The error of a body that cannot be read. Jetty wraps the errors of the limits. */
+    private static HedgerowException unreadable(RuntimeException e) {
+        Throwable cause = e;
+        while (!(cause instanceof HedgerowException) && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause instanceof HedgerowException refused
+                ? refused
+                : HedgerowException.causedBy(
+                        e,
+                        Failure.INVALID_REQUEST,
+                        "The form cannot be read: %s".formatted(cause.getMessage()));
+    }
+}

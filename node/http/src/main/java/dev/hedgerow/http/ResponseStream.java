@@ -1,0 +1,74 @@
+package dev.hedgerow.http;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+
+/**
+ * Writes a response in parts of 64 KiB. The {@link ConnectionTracker} closes the connection if its
+ * client takes too long for one part.
+ */
+final class ResponseStream extends OutputStream {
+    private static final int PART = 64 << 10;
+
+    private final EndPoint connection;
+    private final Response response;
+    private final ConnectionTracker connections;
+    private boolean closed;
+
+    ResponseStream(Request request, Response response, ConnectionTracker connections) {
+        this.connection = request.getConnectionMetaData().getConnection().getEndPoint();
+        this.response = response;
+        this.connections = connections;
+    }
+
+    @Override
+    public void write(int b) throws IOException {
+        write(new byte[] {(byte) b}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        int end = offset + length;
+        for (int from = offset; from < end; from += PART) {
+            send(false, ByteBuffer.wrap(bytes, from, Math.min(PART, end - from)));
+        }
+    }
+
+    /** Writes the last bytes and ends the response. */
+    void writeLast(byte[] bytes) throws IOException {
+        int last = bytes.length - Math.min(PART, bytes.length);
+        write(bytes, 0, last);
+        closed = true;
+        send(true, ByteBuffer.wrap(bytes, last, bytes.length - last));
+    }
+
+    @Override
+    public void flush() throws IOException {
+        send(false, ByteBuffer.allocate(0));
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (!closed) {
+            closed = true;
+            send(true, ByteBuffer.allocate(0));
+        }
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck") // a virtual thread yields only when it waits
+    private void send(boolean last, ByteBuffer part) throws IOException {
+        // a stream that never waits would otherwise block other calls
+        Thread.yield();
+        connections.writeBegan(connection);
+        try {
+            Content.Sink.write(response, last, part);
+        } finally {
+            connections.writeEnded(connection);
+        }
+    }
+}
