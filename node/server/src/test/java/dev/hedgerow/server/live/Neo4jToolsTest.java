@@ -89,8 +89,8 @@ final class Neo4jToolsTest {
         server.awaitGauge("hedgerow.transactions.open", 0);
     }
 
-    private String head() {
-        return server.get("/v1/graphs/%s/branches/main".formatted(graph)).text("commit");
+    private String log() {
+        return server.get("/v1/graphs/%s/commits".formatted(graph)).body();
     }
 
     private Driver as(String user, String right) {
@@ -245,7 +245,7 @@ final class Neo4jToolsTest {
                 ITERATE
             })
     void readTokenWritesThroughNoProcedure(String cypher) {
-        String head = head();
+        String head = log();
 
         assertThat(code(() -> rows(as(graph, "read"), cypher))).isEqualTo(FORBIDDEN);
         assertThat(
@@ -254,7 +254,7 @@ final class Neo4jToolsTest {
                                         Map.of("cypher", cypher, "readOnly", true))
                                 .status())
                 .isIn(400, 403);
-        assertThat(head()).isEqualTo(head);
+        assertThat(log()).isEqualTo(head);
     }
 
     @Test
