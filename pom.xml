@@ -44,6 +44,7 @@
     <module>features/automation</module>
     <module>features/placement</module>
     <module>features/tables</module>
+    <module>features/access</module>
     <module>node/console</module>
     <module>node/http</module>
     <module>node/bolt</module>
@@ -172,6 +173,9 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>1.10.0</version></dependency>
       <dependency><groupId>org.neo4j</groupId><artifactId>cypher-v25-antlr-parser</artifactId><version>${dep.cypher}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>4.13.2</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>11.39</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.10</version></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.0.1</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
       <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><version>6.3.0</version></dependency>
       <dependency><groupId>org.opencypher</groupId><artifactId>tck</artifactId><version>1.0.0-M23</version></dependency>
@@ -221,6 +225,7 @@
       <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hedgerow</groupId><artifactId>access</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hedgerow</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>

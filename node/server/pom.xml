@@ -36,6 +36,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>automation</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>placement</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>http</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>access</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>tables</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>bolt</artifactId></dependency>
@@ -66,6 +67,7 @@
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson3</artifactId></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
     <dependency><groupId>org.neo4j.driver</groupId><artifactId>neo4j-java-driver</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -11,6 +11,7 @@
   <artifactId>neo4j-compatibility</artifactId>
   <!-- Neo4j's drivers and frameworks against the packaged node: tests only. Those of DynamoDB need another Netty. -->
   <properties>
+    <dep.keycloak>26.7.3</dep.keycloak>
     <dep.spring>7.1.1</dep.spring>
   </properties>
   <dependencyManagement>
@@ -68,4 +69,24 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>jcl-over-slf4j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>keycloak</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>unpack</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>${dep.keycloak}</version><type>tar.gz</type></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/keycloak</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

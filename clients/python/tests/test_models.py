@@ -25,6 +25,7 @@ SOURCES = {
     "Failure": ["OperationError"],
     "GraphInfo": ["Graph"],
     "Import": ["ImportProposal", "LoadedImport"],
+    "ImportedGraph": ["ProposedGraph"],
     "SchemaStep": ["SchemaPlanStep"],
     "Side": ["ConflictSide"],
     "StoredQuery": ["GraphQuery"],

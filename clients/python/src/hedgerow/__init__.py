@@ -6,8 +6,9 @@
 3376
 """
 
+from .access import Access, AuditEntry, Explanation, Policy, User
 from .automation import Lock, Schedule, Task, Webhook
-from .client import Client, connect
+from .client import Client, connect, login
 from .draft import Draft
 from .errors import (
     AccessError,
@@ -25,6 +26,7 @@ from .errors import (
 from .graph import Graph
 from .local import LocalClient, open
 from .models import (
+    Approvals,
     ArchivedBackup,
     Branch,
     Change,
@@ -63,8 +65,11 @@ from .sources import Source, Upstream
 from .values import Duration, Edge, Node, Path, Point
 
 __all__ = [
+    "Access",
     "AccessError",
+    "Approvals",
     "ArchivedBackup",
+    "AuditEntry",
     "Branch",
     "CancelledError",
     "Change",
@@ -82,6 +87,7 @@ __all__ = [
     "Draft",
     "Duration",
     "Edge",
+    "Explanation",
     "Graph",
     "GraphInfo",
     "GraphRules",
@@ -109,6 +115,7 @@ __all__ = [
     "Passage",
     "Path",
     "Point",
+    "Policy",
     "QueryError",
     "Release",
     "Resolution",
@@ -128,8 +135,10 @@ __all__ = [
     "Token",
     "UnavailableError",
     "Upstream",
+    "User",
     "Violation",
     "Webhook",
     "connect",
+    "login",
     "open",
 ]

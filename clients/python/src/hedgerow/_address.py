@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import Path
 from urllib.parse import urlsplit
 
+from ._login import current_token, login_file, read
 from .errors import AccessError, InvalidRequestError, UnavailableError
 
 DEFAULT_URL = "http://127.0.0.1:7420"
@@ -21,12 +23,14 @@ class Address:
     Attributes:
         ca: A PEM file with the authorities to trust.
         certificates: Files with the certificates of the nodes, if all run on this machine.
+        tokens: Gives the token for each request, if it expires.
     """
 
     urls: tuple[str, ...]
     token: str | None
     ca: Path | None = None
     certificates: tuple[Path, ...] = ()
+    tokens: Callable[[], str] | None = None
 
     def __post_init__(self) -> None:
         if self.token and not (self.token.isascii() and self.token.isprintable()):
@@ -47,13 +51,20 @@ class _RunningNode:
 
 def find(
     url: str | Sequence[str] | None,
-    token: str | None,
+    token: str | Callable[[], str] | None,
     data: str | os.PathLike[str] | None,
     ca: str | os.PathLike[str] | None = None,
     environment: Mapping[str, str] = os.environ,
 ) -> Address:
     """The address from the arguments, the environment, or the nodes that run on this machine."""
-    found = _find(url, token, data, environment)
+    if not token and not environment.get("HEDGEROW_TOKEN", "").strip() and data is None:
+        url = url or environment.get("HEDGEROW_URL", "").strip()
+        file = login_file(environment)
+        signed_in = read(file).get("url")
+        if signed_in and signed_in in _urls(url or signed_in):
+            url, token = url or signed_in, partial(current_token, file, signed_in)
+    found = _find(url, None if callable(token) else token, data, environment)
+    found = replace(found, token=None, tokens=token) if callable(token) else found
     ca = ca or environment.get("HEDGEROW_CA", "").strip()
     return replace(found, ca=Path(ca)) if ca else found
 

@@ -208,6 +208,8 @@ class Transport:
 
     def _request(self, url: str, call: Call) -> httpx.Request:
         headers = {"Accept": call.accept}
+        if self.address.tokens is not None:
+            headers["Authorization"] = f"Bearer {self.address.tokens()}"
         if call.key is not None:
             headers["Idempotency-Key"] = call.key
         if call.lock_token is not None:

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import os
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from datetime import timedelta
+from dataclasses import replace
+from datetime import datetime, timedelta
+from functools import partial
+from getpass import getpass
 from pathlib import Path
 from types import TracebackType
 from typing import IO, Any, Literal, TypeVar
@@ -14,7 +17,9 @@ from typing import IO, Any, Literal, TypeVar
 from ._address import find
 from ._frames import Frame, write_records
 from ._json import build
+from ._login import at_provider, current_token, login_file, save
 from ._transport import Call, Transport, new_key, pages, path
+from .access import Access
 from .automation import Task, Webhooks, _body
 from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 from .fleet import Fleet
@@ -222,6 +227,11 @@ class Client:
             self._transport.json(call)
         return self.graph(name)
 
+    @property
+    def access(self) -> Access:
+        """Users, their policy, and the audit log."""
+        return Access(self._transport)
+
     def tokens(self) -> list[Token]:
         """The access tokens of the tenant, oldest first, without their secrets."""
         return [build(Token, each) for each in pages(self._transport, path("tokens"), "tokens")]
@@ -235,6 +245,7 @@ class Client:
         branches: str | None = None,
         queries: Sequence[str] | None = None,
         valid: timedelta | None = None,
+        ownerless: bool | None = None,
         key: str | None = None,
     ) -> Token:
         """Creates an access token. Only this result has its ``secret``.
@@ -246,7 +257,8 @@ class Client:
             branches: The prefix of the branches that it can write, such as ``agent/``, or one
                 name followed by ``$``.
             queries: Limits it to running these stored queries of its ``graphs``.
-            valid: How long it is valid. Default: until it is revoked.
+            valid: How long it is valid. Default: until it is revoked. That of a user needs it.
+            ownerless: After a login, creates one that does not depend on the user.
             key: The idempotency key.
         """
         given = {
@@ -256,6 +268,7 @@ class Client:
             "branches": branches,
             "queries": [queries] if isinstance(queries, str) else queries,
             "validSeconds": None if valid is None else round(valid.total_seconds()),
+            "ownerless": ownerless,
         }
         body = {field: value for field, value in given.items() if value is not None}
         call = Call("POST", path("tokens"), body=body, key=key or new_key())
@@ -344,7 +357,7 @@ class Client:
 def connect(
     url: str | Sequence[str] | None = None,
     *,
-    token: str | None = None,
+    token: str | Callable[[], str] | None = None,
     data: str | os.PathLike[str] | None = None,
     ca: str | os.PathLike[str] | None = None,
     retry_seconds: float = 10.0,
@@ -352,11 +365,12 @@ def connect(
     """Connects to a node, or to a cluster, and checks the token.
 
     Without arguments, it finds the node like the command line does: from ``HEDGEROW_URL`` and
-    ``HEDGEROW_TOKEN``, else the node that runs on this machine, with the token in its data folder.
+    ``HEDGEROW_TOKEN``, else that of :func:`login`, else the node that runs on this machine, with
+    the token in its data folder.
 
     Args:
         url: The address, such as ``http://127.0.0.1:7420``. For a cluster, several addresses.
-        token: The access token.
+        token: The access token or a JWT, or a function that gives one for each request.
         data: The data folder of a node on this machine.
         ca: A PEM file with the authority that signed the certificates of the nodes. Else
             ``HEDGEROW_CA``, else public authorities. Nodes on this machine need none.
@@ -373,3 +387,36 @@ def connect(
         transport.close()
         raise
     return Client(transport)
+
+
+def login(
+    url: str,
+    *,
+    user: str | None = None,
+    password: str | None = None,
+    tenant: str = "default",
+    ca: str | os.PathLike[str] | None = None,
+) -> Client:
+    """Signs in like ``hedgerow login``, also for later calls of :func:`connect` and for commands.
+
+    Without a user, it prints the link to the identity provider, and waits for the sign-in there.
+    """
+    url = url.rstrip("/")
+    with Client(Transport(replace(find(url, "-", None, ca), token=None), 10.0)) as node:
+        send = node._transport.json
+        if user is not None or password is not None:
+            body = {"user": f"{tenant}/{user}", "password": password or getpass()}
+            session = send(Call("POST", path("sign-in"), body=body))
+            expires = int(build(datetime, session["expiresAt"]).timestamp())
+            signed_in = {"url": url, "token": session["token"], "expires": expires}
+        else:
+            provider = send(Call("GET", path("sign-in"), {"tenant": tenant})).get("provider", {})
+            if "deviceEndpoint" not in provider:
+                raise InvalidRequestError(
+                    "The tenant has no identity provider with the device flow",
+                    code="invalid_request",
+                    fix="pass a user",
+                )
+            signed_in = at_provider(url, provider)
+    save(login_file(), signed_in)
+    return connect(url, token=partial(current_token, login_file(), url), ca=ca)

@@ -443,9 +443,14 @@ class Graph:
         body = {"name": name, "from": view(at), "lifetime": lifetime_json(ttl, delete_on_merge)}
         return build(Branch, self._post("branches", body, key))
 
-    def protect(self, branch: str = "main", protected: bool = True) -> Branch:
-        """Lets only merged reviews and administrators change a branch, or ends that."""
-        body = {"protected": protected}
+    def protect(
+        self, branch: str = "main", protected: bool = True, *, approvals: int | None = None
+    ) -> Branch:
+        """Lets only merged reviews and administrators change a branch, or ends that.
+
+        With ``approvals``, so many other users must approve each review.
+        """
+        body = {"protected": protected, **({} if approvals is None else {"approvals": approvals})}
         call = Call("PUT", self._path("branches", branch), body=body, key=new_key())
         return build(Branch, self._transport.json(call))
 

@@ -350,6 +350,14 @@ class LeftOut:
 
 
 @dataclass(frozen=True, slots=True)
+class Approvals:
+    """Who has approved what would be merged now, and how many the branch needs."""
+
+    needed: int
+    users: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
 class Review:
     """A request to merge a branch. ``merged`` is the commit of the merge."""
 
@@ -368,6 +376,7 @@ class Review:
     merged: str | None = None
     left_out: tuple[LeftOut, ...] = ()
     not_automatic: str | None = None
+    approvals: Approvals | None = None
 
 
 @dataclass(frozen=True, slots=True)

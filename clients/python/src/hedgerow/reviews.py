@@ -158,6 +158,12 @@ class Reviews:
         call = Call("POST", self._path(_id(review), "merge"), body=body, key=key or new_key())
         return build(Commit, await_written(call, self._transport, f"merge {_id(review)}", progress))
 
+    def approve(self, review: Review | str, *, key: str | None = None) -> Review:
+        """Approves as a user who has signed in. Given a review, only what it shows."""
+        effect = review.effect if isinstance(review, Review) else None
+        body = {"ifFrom": effect.from_commit, "ifDecisions": effect.decisions} if effect else {}
+        return self._send("POST", self._path(_id(review), "approve"), body, key)
+
     def give_back(self, review: Review | str, message: str, *, key: str | None = None) -> Review:
         """Returns a review to its author, with a message that says what to change."""
         return self._send("POST", self._path(_id(review), "return"), {"message": message}, key)

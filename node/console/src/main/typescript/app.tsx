@@ -38,6 +38,7 @@ function View({ place }: { place: Place }) {
         case "queries":
         case "tables":
         case "table":
+        case "audit":
         case "access":
             return <OperateView place={place} />;
         case "graph":
@@ -98,6 +99,7 @@ const titles: Record<Place["view"], string> = {
     tables: "Tables",
     table: "Table",
     access: "Access",
+    audit: "Audit log",
     graph: "Overview",
     query: "Query",
     schema: "Schema",

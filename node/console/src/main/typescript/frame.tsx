@@ -10,6 +10,7 @@ import {
     History,
     House,
     KeyRound,
+    ScrollText,
     LogOut,
     Menu,
     Monitor,
@@ -84,6 +85,7 @@ function Places({ place }: { place: Place }) {
             {item({ view: "fleet" }, <Server />, "Fleet")}
             {item({ view: "tables" }, <Table />, "Tables")}
             {item({ view: "access" }, <KeyRound />, "Access")}
+            {item({ view: "audit" }, <ScrollText />, "Audit log")}
         </>
     );
 }

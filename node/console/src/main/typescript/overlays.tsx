@@ -10,6 +10,7 @@ import {
     History,
     House,
     KeyRound,
+    ScrollText,
     Keyboard,
     Link2,
     LogOut,
@@ -70,6 +71,7 @@ const nodePlaces: Choice[] = (
         ["fleet", "Fleet", <Server />],
         ["tables", "Tables", <Table />],
         ["access", "Access", <KeyRound />],
+        ["audit", "Audit log", <ScrollText />],
     ] as const
 ).map(([view, text, icon]) => ({ id: view, text, icon, group: "Node", run: () => go({ view }) }));
 

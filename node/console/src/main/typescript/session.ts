@@ -1,4 +1,5 @@
 /** The session of this browser. The page itself keeps neither tokens nor codes. */
+import type { SignIn } from "./base/api";
 import { setSignedOut } from "./base/connection";
 import { client } from "./base/data";
 import { request } from "./base/request";
@@ -6,7 +7,7 @@ import { request } from "./base/request";
 /** Why the link of `hedgerow up` did not sign in. */
 export let linkFailure: Error | null = null;
 
-export async function signIn(secret: { code: string } | { token: string }): Promise<void> {
+export async function signIn(secret: SignIn): Promise<void> {
     await request("POST", "/v1/session", { body: secret });
     setSignedOut(false);
     await client.resetQueries();

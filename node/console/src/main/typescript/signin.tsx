@@ -1,6 +1,9 @@
-/** Asks for an access token and exchanges it for a session. */
+/** Offers the ways to sign in that the tenant has: its identity provider, a password, an access token. */
 import { type FormEvent, useEffect, useRef, useState } from "react";
-import { KeyRound } from "lucide-react";
+import { useQuery } from "@tanstack/react-query";
+import { KeyRound, LogIn } from "lucide-react";
+import type { SignInOptions } from "./base/api";
+import { get } from "./base/data";
 import { Button, Failure } from "./base/parts";
 import { Logo } from "./logo";
 import { linkFailure, signIn } from "./session";
@@ -13,6 +16,14 @@ export function SignIn({ again = false }: { again?: boolean }) {
     const [busy, setBusy] = useState(false);
     const dialog = useRef<HTMLDialogElement>(null);
 
+    const tenant = new URLSearchParams(location.search).get("tenant");
+    const query = tenant ? `?tenant=${encodeURIComponent(tenant)}` : "";
+    const options = useQuery({
+        queryKey: ["sign-in"],
+        queryFn: ({ signal }) => get<SignInOptions>(`/v1/sign-in${query}`, signal),
+    }).data;
+    const [user, setUser] = useState("");
+
     useEffect(() => {
         if (!dialog.current!.open) {
             dialog.current!.showModal();
@@ -22,7 +33,8 @@ export function SignIn({ again = false }: { again?: boolean }) {
     const submit = (event: FormEvent<HTMLFormElement>) => {
         event.preventDefault();
         setBusy(true);
-        signIn({ token: String(new FormData(event.currentTarget).get("token")).trim() })
+        const secret = String(new FormData(event.currentTarget).get("token"));
+        signIn(user ? { user: (tenant ? `${tenant}/` : "") + user.trim(), password: secret } : { token: secret.trim() })
             .catch(setError)
             .finally(() => setBusy(false));
     };
@@ -31,23 +43,42 @@ export function SignIn({ again = false }: { again?: boolean }) {
             <form onSubmit={submit}>
                 <Logo />
                 <h1 id="signin">{again ? "Your session has ended" : "Sign in to Hedgerow"}</h1>
+                {options?.provider && (
+                    <Button
+                        primary
+                        onClick={() => location.assign(`${options.provider!.publicUrl}/sign-in/oidc${query}`)}
+                    >
+                        <LogIn /> Continue with {new URL(options.provider.issuer).hostname}
+                    </Button>
+                )}
                 <p>
                     {again ? "Nothing on this page is lost. " : ""}
                     Open the link that <code>hedgerow up</code> prints, or enter an access token. The administrator's is
                     in the file <code>token</code> of the data directory.
                 </p>
-                <label htmlFor="token">Access token</label>
+                {options?.passwords && (
+                    <>
+                        <label htmlFor="user">User name, to sign in with a password</label>
+                        <input
+                            id="user"
+                            autoComplete="username"
+                            value={user}
+                            onChange={(event) => setUser(event.target.value)}
+                        />
+                    </>
+                )}
+                <label htmlFor="token">{user ? "Password" : "Access token"}</label>
                 <input
                     id="token"
                     name="token"
                     type="password"
                     required
-                    autoComplete="off"
-                    placeholder="hg_…"
+                    autoComplete={user ? "current-password" : "off"}
+                    placeholder={user ? "" : "hg_…"}
                     autoFocus
                 />
                 {error && <Failure error={error} />}
-                <Button primary type="submit" disabled={busy}>
+                <Button primary={!options?.provider} type="submit" disabled={busy}>
                     <KeyRound /> Sign in
                 </Button>
             </form>

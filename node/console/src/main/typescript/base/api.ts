@@ -15,6 +15,18 @@ export interface AccessKey {
     expiresAt?: string;
 }
 
+/** The policy of a tenant. */
+export interface AccessPolicy {
+    /** 0 before the first */
+    version: number;
+    /** In YAML, as it was applied */
+    text: string;
+    /** Of an application or its preview: the rules and groups that differ */
+    changes?: string[];
+    /** Nodes that did not confirm it. It holds for them after `registry-grace` at the latest. */
+    unconfirmed?: string[];
+}
+
 /** A claim, or its renewal when the request has a token. */
 export interface AcquireLock {
     /** Names the activity for people. Only the token proves who holds the lock. */
@@ -35,6 +47,30 @@ export interface AddSource {
     replace?: boolean;
 }
 
+/** A request to replace the policy. */
+export interface ApplyPolicy {
+    text: string;
+    /** Only checks it, and lists the changes */
+    preview?: boolean;
+    /** Fails unless the present policy has this version */
+    ifVersion?: number;
+}
+
+/** Who has approved what would be merged now. */
+export interface Approvals {
+    /** By the target branch */
+    needed: number;
+    users: string[];
+}
+
+/** A request to approve a review. Another commit or decision voids the approval. */
+export interface ApproveReview {
+    /** The `fromCommit` that the caller has seen. It is needed if the review was updated. */
+    ifFrom?: string;
+    /** The `decisions` that the caller has seen */
+    ifDecisions?: string;
+}
+
 /** A backup in the archive location. */
 export interface ArchivedBackup {
     id: string;
@@ -45,6 +81,41 @@ export interface ArchivedBackup {
 /** Backups, newest first. */
 export interface ArchivedBackups {
     backups: ArchivedBackup[];
+}
+
+/** Who did what. It has no row, key, parameter, password or query text. */
+export interface AuditEntry {
+    time: string;
+    cell: string;
+    /** The name, or the id after the deletion of the user */
+    user?: string;
+    /** The name of the token or agent */
+    client?: string;
+    /** Its id, or that of the session */
+    token?: string;
+    /** Of the client */
+    address?: string;
+    action: string;
+    /** Its name at that time */
+    graph?: string;
+    object?: string;
+    /** `requested` was written before an action that can have failed */
+    outcome: "done" | "requested" | "refused";
+    /** The id of a commit or operation, or a setting */
+    result?: string;
+    /** Of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1 */
+    count: number;
+}
+
+/** Entries of all cells. A page can be empty although more follow. */
+export interface AuditPage {
+    entries: AuditEntry[];
+    /** Continues after them, also later */
+    cursor: string;
+    /** Whether the cells that have answered have further entries now */
+    more: boolean;
+    /** Did not answer. The cursor keeps their positions. */
+    silentCells?: string[];
 }
 
 /** A backup on the node's machine, and the newest transaction in it. */
@@ -77,6 +148,8 @@ export interface Branch {
     protected: boolean;
     /** Whether authors may merge their own reviews although it is protected */
     allowSelfMerge: boolean;
+    /** How many other people must approve a review of it */
+    approvals: number;
     /** Among tokens with a branch prefix, the only one that may change it */
     owner?: string;
     /** The number of commits that the parent does not contain, at most 100 */
@@ -175,6 +248,8 @@ export interface ChangeBranch {
     protected: boolean;
     /** Whether authors may merge their own reviews into the protected branch */
     allowSelfMerge?: boolean;
+    /** How many users who are not its authors must approve a review. Then administrators cannot commit directly either. Default: as before. */
+    approvals?: number;
 }
 
 /** A request to change the schemas of many graphs. */
@@ -221,6 +296,12 @@ export interface ChangeLeader {
     group?: number;
 }
 
+/** A request of a user to change the own password. */
+export interface ChangePassword {
+    current: string;
+    password: string;
+}
+
 /** A change of a release. */
 export interface ChangeRelease {
     /** `promote`, `rollback` or `follow` */
@@ -264,6 +345,14 @@ export interface ChangeSource {
     action: "touch" | "pause" | "resume" | "skip" | "rebuild" | "migrate";
 }
 
+/** A request to change a user. */
+export interface ChangeUser {
+    /** A new one, which ends the user's sessions */
+    password?: string;
+    /** True ends all sessions and tokens of the user, and refuses sign-ins */
+    disabled?: boolean;
+}
+
 /** A changed row as people and models read it. In all of its texts, backslashes and characters that are invisible or control a display are escaped. */
 export interface ChangeView {
     /** Names the row within a review */
@@ -305,6 +394,13 @@ export interface ChangedField {
 export interface ChangedRow {
     from: Json[];
     to: Json[];
+}
+
+/** A user after a change. */
+export interface ChangedUser {
+    name: string;
+    /** Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest. */
+    unconfirmed?: string[];
 }
 
 /** A request to check a query without running it. */
@@ -552,8 +648,25 @@ export interface CreateToken {
     branches?: string;
     /** Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`. */
     queries?: string[];
-    /** Default: never expires */
+    /** Default: never expires. The token of a user needs it. */
     validSeconds?: number;
+    /** Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves. */
+    ownerless?: boolean;
+}
+
+/** A request to create a user. */
+export interface CreateUser {
+    /** 1 to 64 of a-z, 0-9, '.', '_' and '-'. It is never used again. */
+    name: string;
+    /** 8 to 1,024 characters */
+    password: string;
+}
+
+/** An attempt to sign in with a password. */
+export interface Credentials {
+    /** `NAME`, or `TENANT/NAME` */
+    user: string;
+    password: string;
 }
 
 /** A decision about a conflict; `take: none` withdraws it. */
@@ -669,6 +782,15 @@ export interface EraseNode {
     key: string[];
 }
 
+/** Whether a user may do something. */
+export interface Explanation {
+    allowed: boolean;
+    /** The first one that grants it */
+    rule?: string;
+    /** A sentence, also about the protection of the branch */
+    reason: string;
+}
+
 /** A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page. */
 export interface Feed {
     graph: string;
@@ -772,6 +894,18 @@ export interface GqFile {
     text: string;
     /** Of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3. */
     edition: number;
+}
+
+/** What a rule of the policy allows a user. */
+export interface Grant {
+    rule: string;
+    actions: string[];
+    /** Patterns */
+    graphs: string[];
+    /** Patterns; they restrict only changes */
+    branches: string[];
+    /** Of the action `run` */
+    queries: string[];
 }
 
 /** A graph with its default branch, row counts and last operation. */
@@ -1289,6 +1423,32 @@ export interface OfflineGraph {
     id: string;
     name: string;
     cell: string;
+}
+
+/** Hedgerow as a public client of an identity provider. */
+export interface OidcClient {
+    issuer: string;
+    clientId: string;
+    publicUrl: string;
+    tokenEndpoint: string;
+    /** Of RFC 8628, if the provider has one */
+    deviceEndpoint?: string;
+}
+
+/** The OpenID Connect provider of a tenant. */
+export interface OidcProvider {
+    /** Its URL, exactly as in its tokens */
+    issuer: string;
+    /** Of a public client with PKCE and the device flow */
+    clientId: string;
+    /** At which browsers and agents reach Hedgerow */
+    publicUrl: string;
+    /** Of access tokens for REST and Bolt; default: the public URL. That of MCP is the public URL and `/mcp`. */
+    audience?: string;
+    /** Default: `preferred_username` */
+    nameClaim?: string;
+    /** Default: `groups` */
+    groupsClaim?: string;
 }
 
 /** A request to open a review. */
@@ -1866,6 +2026,8 @@ export interface Review {
     leftOut?: LeftOut[];
     /** Why the rule of `into` has not merged it */
     notAutomatic?: string;
+    /** Absent if there are none and none are needed, and in lists */
+    approvals?: Approvals;
 }
 
 /** A conflict, and the decision that applies to its present values. */
@@ -2194,11 +2356,15 @@ export interface SearchResult {
 export interface Self {
     name: string;
     tenant: string;
-    /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
+    /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. Of a user, the highest on any graph. */
     right: "read" | "write" | "administer";
     graphs?: string[];
     branches?: string;
     queries?: string[];
+    /** Who has signed in, or owns the token */
+    user?: string;
+    /** Of that user */
+    grants?: Grant[];
 }
 
 /** A session of a browser, whose secret is only in its cookie. */
@@ -2206,10 +2372,25 @@ export interface Session {
     expiresAt: string;
 }
 
-/** A request to sign in, with either a one-time code or an access token. */
+/** A session, whose secret is sent like an access token. */
+export interface SessionToken {
+    token: string;
+    expiresAt: string;
+}
+
+/** A request to sign in, with a one-time code, an access token, or the name and password of a user. */
 export interface SignIn {
     code?: string;
     token?: string;
+    user?: string;
+    password?: string;
+}
+
+/** What a client needs to sign a user of a tenant in. */
+export interface SignInOptions {
+    /** Whether the tenant has had users with a password */
+    passwords: boolean;
+    provider?: OidcClient;
 }
 
 /** The queries that a node has run since its start, by their text. */
@@ -2446,6 +2627,7 @@ export interface Token {
     id: string;
     /** The secret. Only the first response to the request contains it. */
     token?: string;
+    /** The actor of its commits: `USER via NAME` if a user owns it */
     name: string;
     tenant: string;
     /** `write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. */
@@ -2486,6 +2668,26 @@ export interface Unify {
     /** Default: `main` */
     into?: string;
     message?: string;
+}
+
+/** A person or service that signs in. The policy gives it its grants. */
+export interface User {
+    id: string;
+    name: string;
+    /** Of the identity provider; absent for a user with a password */
+    issuer?: string;
+    /** That the provider has named last */
+    groups: string[];
+    disabled: boolean;
+    createdAt: string;
+    /** The last time, to a day */
+    signedInAt?: string;
+}
+
+/** A page of users, ordered by name. `next` is the position of the next page. */
+export interface UserPage {
+    users: User[];
+    next?: string;
 }
 
 /** The versions of the node and its parts. */

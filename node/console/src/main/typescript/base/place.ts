@@ -12,6 +12,7 @@ export type Place =
     | { view: "tables" }
     | { view: "table"; name: string }
     | { view: "access" }
+    | { view: "audit" }
     | { view: "graph"; graph: string }
     | { view: "query"; graph: string; at?: string; show?: Result; text?: string }
     | { view: "schema"; graph: string; at?: string; show?: "text" }
@@ -49,6 +50,7 @@ export function address(place: Place): string {
         case "fleet":
         case "queries":
         case "tables":
+        case "audit":
         case "access":
             return `/${place.view}`;
         case "graph":
@@ -92,6 +94,7 @@ export function placeOf(url: URL): Place {
             return graph ? { view: "table", name: graph } : { view: "tables" };
         case "fleet":
         case "queries":
+        case "audit":
         case "access":
             return { view: first };
     }

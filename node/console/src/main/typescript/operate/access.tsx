@@ -2,13 +2,14 @@
 import { type ReactNode, useState } from "react";
 import { KeyRound, Trash2 } from "lucide-react";
 import type { AccessKey, Token } from "../base/api";
-import { client } from "../base/data";
+import { client, useCaller } from "../base/data";
 import { Button, CopyButton, Failure, Loaded, Time } from "../base/parts";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
 import { type Page as Next, useAction, usePages } from "./data";
 import { DataTable, More } from "./table";
+import { Grants, Users } from "./users";
 
 const DAY_S = 86_400;
 
@@ -99,7 +100,9 @@ function Create<T>({
                         >
                             <h2>{title}</h2>
                             {children}
-                            <label htmlFor="days">Valid for days (empty: until it is revoked)</label>
+                            <label htmlFor="days">
+                                Valid for days (empty: until it is revoked; not for a user's token)
+                            </label>
                             <input id="days" name="days" inputMode="numeric" pattern="[0-9]{1,4}" />
                             {error && <Failure error={error} />}
                             <div className="row">
@@ -208,9 +211,11 @@ const until = (time: string | undefined) => (time ? <Time of={time} /> : "until 
 
 export function AccessView() {
     const tokens = usePages<Next & { tokens: Token[] }>(["tokens"], "/v1/tokens");
-    const keys = usePages<Next & { keys: AccessKey[] }>(["keys"], "/v1/keys");
+    const caller = useCaller().data;
+    const administers = caller?.right === "administer";
     return (
         <Page title="Access">
+            {caller?.grants && <Grants of={caller.grants} />}
             <h2 className="with-action">
                 Tokens <span className="muted">for the REST API, the console and agents</span>
                 <span className="space" />
@@ -241,6 +246,16 @@ export function AccessView() {
                 )}
             </Loaded>
             <More of={tokens}>More tokens</More>
+            {administers && <Users />}
+            {administers && <Keys />}
+        </Page>
+    );
+}
+
+function Keys() {
+    const keys = usePages<Next & { keys: AccessKey[] }>(["keys"], "/v1/keys");
+    return (
+        <>
             <h2 className="with-action">
                 Access keys <span className="muted">for the DynamoDB API</span>
                 <span className="space" />
@@ -272,6 +287,6 @@ export function AccessView() {
                 }
             </Loaded>
             <More of={keys}>More access keys</More>
-        </Page>
+        </>
     );
 }

@@ -5,8 +5,12 @@ import { FleetView } from "./fleet";
 import { OperationsView } from "./operations";
 import { QueriesView } from "./queries";
 import { TableView, TablesView } from "./tables";
+import { AuditView } from "./users";
 
-type OperatePlace = Extract<Place, { view: "operations" | "fleet" | "queries" | "tables" | "table" | "access" }>;
+type OperatePlace = Extract<
+    Place,
+    { view: "operations" | "fleet" | "queries" | "tables" | "table" | "access" | "audit" }
+>;
 
 export default function OperateView({ place }: { place: OperatePlace }) {
     switch (place.view) {
@@ -20,6 +24,8 @@ export default function OperateView({ place }: { place: OperatePlace }) {
             return <TablesView />;
         case "table":
             return <TableView key={place.name} name={place.name} />;
+        case "audit":
+            return <AuditView />;
         case "access":
             return <AccessView />;
     }

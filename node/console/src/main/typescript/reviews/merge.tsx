@@ -189,18 +189,22 @@ export function MergeCard({
     const [reason, setReason] = useState("");
     const [answer, setAnswer] = useState<Answer | null>(null);
     const failed = effect.failedChecks.length > 0;
+    const { needed = 0, users = [] } = review.approvals ?? {};
+    const lacksApprovals = users.length < needed;
+    const needsReason = failed || lacksApprovals;
+    const mayApprove = mayMerge && caller !== undefined && caller.user === caller.name && !users.includes(caller.name);
     const blocked =
         !mayMerge ||
         effect.objection !== undefined ||
         !isCurrent ||
         effect.openConflicts > 0 ||
         effect.violations.length > 0 ||
-        (failed && reason.trim() === "");
+        (needsReason && reason.trim() === "");
     const path = reviewPath(graph, review.id);
     const merge = () =>
         action.run((onLost) => {
             const seen = { ifFrom: effect.fromCommit, ifInto: effect.intoCommit, ifDecisions: effect.decisions };
-            const body = { ...seen, ...(failed ? { reason } : {}) };
+            const body = { ...seen, ...(needsReason ? { reason } : {}) };
             return requestOnce(`${path}/merge`, body, onLost);
         });
     return (
@@ -223,10 +227,21 @@ export function MergeCard({
                     {review.notAutomatic}
                 </Gate>
             )}
+            {review.approvals && (
+                <Gate
+                    tone={lacksApprovals ? "changed" : "added"}
+                    icon={lacksApprovals ? <CircleDot /> : <CircleCheck />}
+                    title={
+                        needed ? `${users.length} of ${plural(needed, "approval")}` : plural(users.length, "approval")
+                    }
+                >
+                    {users.join(", ")}
+                </Gate>
+            )}
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
-            {failed && mayMerge && caller?.right === "administer" && (
+            {needsReason && mayMerge && caller?.right === "administer" && (
                 <label className="reason">
-                    Reason to merge although a check fails
+                    Reason to merge {failed ? "although a check fails" : "without the approvals"}
                     <input
                         value={reason}
                         maxLength={1000}
@@ -240,6 +255,22 @@ export function MergeCard({
                     <Button primary disabled={blocked || action.busy} onClick={() => void merge()}>
                         {action.busy ? "Merging …" : mergeText(effect)}
                     </Button>
+                    {mayApprove && (
+                        <Button
+                            disabled={action.busy || !isCurrent}
+                            onClick={() =>
+                                void action.run((onLost) =>
+                                    requestOnce(
+                                        `${path}/approve`,
+                                        { ifFrom: effect.fromCommit, ifDecisions: effect.decisions },
+                                        onLost,
+                                    ),
+                                )
+                            }
+                        >
+                            Approve
+                        </Button>
+                    )}
                     <Button disabled={action.busy} onClick={() => setAnswer("return")}>
                         Send back
                     </Button>

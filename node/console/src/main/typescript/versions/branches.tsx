@@ -3,7 +3,7 @@ import { type FormEvent, useState } from "react";
 import { GitPullRequestArrow, History, Lock, LockOpen, Plus, SquareTerminal, Table2, Trash2 } from "lucide-react";
 import type { Branch } from "../base/api";
 import { client, graphPath, useBranches, useCaller } from "../base/data";
-import { dayAndTime, count } from "../base/format";
+import { dayAndTime, count, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
 import { go } from "../base/place";
 import { newKey, request } from "../base/request";
@@ -131,6 +131,7 @@ function BranchItem(options: { graph: string; branch: Branch; branches: Branch[]
         expiresAt,
         deleteOnMerge,
         protected: isProtected,
+        approvals,
     } = options.branch;
     const [open, setOpen] = useState(false);
     return (
@@ -140,7 +141,7 @@ function BranchItem(options: { graph: string; branch: Branch; branches: Branch[]
                 <span className="states">
                     {isProtected && (
                         <Chip title="Only merges of reviews change it">
-                            <Lock /> protected
+                            <Lock /> protected{approvals > 0 && `, ${plural(approvals, "approval")}`}
                         </Chip>
                     )}
                     {lastOperation?.state === "failed" && <Chip tone="bad">{lastOperation.kind} failed</Chip>}

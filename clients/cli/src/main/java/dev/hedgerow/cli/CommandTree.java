@@ -2,6 +2,11 @@ package dev.hedgerow.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hedgerow.cli.access.AuditCommand;
+import dev.hedgerow.cli.access.LoginCommands;
+import dev.hedgerow.cli.access.OidcCommands;
+import dev.hedgerow.cli.access.PolicyCommands;
+import dev.hedgerow.cli.access.UserCommands;
 import dev.hedgerow.cli.admin.BackupCommands;
 import dev.hedgerow.cli.admin.CellCommands;
 import dev.hedgerow.cli.admin.ClusterCommands;
@@ -101,6 +106,11 @@ final class CommandTree {
     private static Object holder(String name, Options options, Session session, CommandLine root) {
         return switch (name) {
             case "analyze" -> new AnalyzeCommand(session);
+            case "audit" -> new AuditCommand(session);
+            case "login", "logout" -> new LoginCommands(session);
+            case "oidc" -> new OidcCommands();
+            case "policy" -> new PolicyCommands(session);
+            case "user" -> new UserCommands(session);
             case "backup" -> new BackupCommands(session);
             case "branch" -> new BranchCommands(session);
             case "check" -> new CheckCommands(session);

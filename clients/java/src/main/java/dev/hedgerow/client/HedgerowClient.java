@@ -10,6 +10,7 @@ import dev.hedgerow.kernel.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Client for a node. Calls block. It is thread-safe. */
 public final class HedgerowClient {
@@ -105,5 +106,11 @@ public final class HedgerowClient {
     /** The tools for agents. */
     public McpMessages mcp() {
         return new McpMessages(transport);
+    }
+
+    /** Makes this client ask for its token at each request, for one that expires, such as a JWT. */
+    public HedgerowClient withTokens(Supplier<String> current) {
+        transport.useTokens(current);
+        return this;
     }
 }

@@ -97,6 +97,11 @@ public final class Cypher {
         return QueryMode.database(text);
     }
 
+    /** A statement as logs and lists may show it. */
+    public static String withoutPassword(String text) {
+        return CypherParser.withoutPassword(text);
+    }
+
     /** Loads the grammar. Otherwise the first query does, which takes about a second. */
     public void loadGrammar() {
         var deadline = environment.clock().deadline(PREPARATION);

@@ -93,7 +93,22 @@ public interface Dbms {
 
         /** Cancels one of them; empty if the caller sees none with this id. */
         Optional<Transaction> terminate(String id);
+
+        /** Returns whether it has changed anything. */
+        default boolean changeUser(SchemaRule.Command.ChangeUser command) {
+            throw refused();
+        }
+
+        /** The next page of the users, ordered by name; empty at the end. */
+        default List<User> users(Optional<String> after) {
+            throw refused();
+        }
     }
+
+    /**
+     * @param groups of the identity provider
+     */
+    record User(String name, List<String> groups, boolean isSuspended) {}
 
     /**
      * @param name with its branch, unless that is main

@@ -2,6 +2,7 @@ package dev.hedgerow.cypher;
 
 import dev.hedgerow.search.IndexOptions;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -95,5 +96,37 @@ public record SchemaRule(
 
         /** {@code DROP DATABASE}. */
         record DropDatabase(String name, boolean ifExists) implements OfDatabase {}
+
+        /**
+         * {@code CREATE}, {@code ALTER} or {@code DROP USER}.
+         *
+         * @param isOptional whether it has {@code IF EXISTS} or {@code IF NOT EXISTS}
+         * @param passwords the new one, if any; for the caller's own, the present one before it
+         */
+        record ChangeUser(
+                Verb verb,
+                String name,
+                boolean isOptional,
+                List<String> passwords,
+                Optional<Boolean> isSuspended)
+                implements OfDatabase {
+            /** What happens to the user. */
+            public enum Verb {
+                CREATE,
+                REPLACE,
+                ALTER,
+                ALTER_OWN,
+                DROP
+            }
+
+            public ChangeUser with(String otherName, List<String> others) {
+                return new ChangeUser(verb, otherName, isOptional, others, isSuspended);
+            }
+
+            @Override
+            public String toString() {
+                return "%s USER %s".formatted(verb, name);
+            }
+        }
     }
 }

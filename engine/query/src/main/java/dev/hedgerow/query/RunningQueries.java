@@ -1,6 +1,7 @@
 package dev.hedgerow.query;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
@@ -113,7 +114,7 @@ public final class RunningQueries {
                     id,
                     tenant,
                     graph,
-                    text.substring(0, Math.min(text.length(), TEXT_MAX)),
+                    Cypher.withoutPassword(text.substring(0, Math.min(text.length(), TEXT_MAX))),
                     since,
                     changes,
                     job.owner(),

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
@@ -135,7 +136,7 @@ public final class SlowQueryLog {
     }
 
     private static void log(Entry entry, long nanos) {
-        String text = entry.request.text().strip();
+        String text = Cypher.withoutPassword(entry.request.text().strip());
         LOG.log(
                 Level.INFO,
                 () ->

@@ -462,9 +462,7 @@ class MergeModelTest {
                     base(head(into).reach(), head.reach(), head.schema()).get("P[" + name + "]");
             var rows = new TreeMap<>(head.rows());
             rows.compute("P[" + name + "]", (_, _) -> row);
-            var part =
-                    new MergeRequest.RevertTo.Part(
-                            Set.of(EntityKey.NodeKey.of("P", head.schema().key(name))), _ -> {});
+            Set<EntityKey> part = Set.of(EntityKey.NodeKey.of("P", head.schema().key(name)));
             var request =
                     new MergeRequest.RevertTo(
                             branch,
@@ -473,7 +471,8 @@ class MergeModelTest {
                             "",
                             "ann",
                             Optional.empty(),
-                            Optional.of(part));
+                            Optional.of(part),
+                            _ -> {});
             if (!graph.revertTo(request, _ -> {}).orThrow().commit().equals(head.commit())) {
                 commit(branch, List.of(head), rows);
                 seen.add("left out");

@@ -23,16 +23,16 @@ public interface AccessEndpoints {
     record OfTenant(String tenant) {}
 
     /**
-     * Lists the tenant's tokens, oldest first, without their secrets. This needs the right to
-     * administer all graphs.
+     * Lists the tenant's tokens, oldest first, without their secrets. A user who does not
+     * administer all graphs gets the own ones.
      */
     Endpoint<PageRequest, Token.Page> LIST_TOKENS =
             Endpoint.get("/v1/tokens", PageRequest.class, Token.Page.class);
 
     /**
      * Creates a token for the caller's tenant. Only this response contains the secret, in {@code
-     * token}. A repeated request with the same Idempotency-Key gets the response without it. This
-     * needs the right to administer all graphs.
+     * token}. A repeated request with the same Idempotency-Key gets the response without it. Users
+     * create tokens for themselves; others need the right to administer all graphs.
      */
     Endpoint<Token.CreateToken, Token> CREATE_TOKEN =
             Endpoint.post("/v1/tokens", Token.CreateToken.class, Token.class).withStatus(201);
@@ -53,10 +53,10 @@ public interface AccessEndpoints {
     record OfToken(@Constraint(pattern = "^to_[0-9a-z]{26}$") String token) {}
 
     /**
-     * Signs a browser in with an access token, or with the one-time code of the link that {@code
-     * hedgerow up} prints. The response sets a cookie that stands for the token, for at most a
-     * week. It ends when the token is revoked. A write with the cookie needs {@code Sec-Fetch-Site:
-     * same-origin}.
+     * Signs a browser in with a password, an access token, or the one-time code of the link that
+     * {@code hedgerow up} prints. The response sets a cookie that stands for the token, for at most
+     * a week. It ends when the token is revoked. A write with the cookie needs {@code
+     * Sec-Fetch-Site: same-origin}.
      */
     Endpoint<Token.SignIn, Token.Session> BEGIN_SESSION =
             Endpoint.post("/v1/session", Token.SignIn.class, Token.Session.class)
@@ -64,7 +64,7 @@ public interface AccessEndpoints {
                     .withoutKey()
                     .withoutToken();
 
-    /** Signs the browser out. Its cookie is not valid from now on. */
+    /** Ends the session of the cookie, or of the bearer token. */
     Endpoint<NoParameters, Token.Session> END_SESSION =
             Endpoint.delete("/v1/session", NoParameters.class, Token.Session.class)
                     .withoutKey()

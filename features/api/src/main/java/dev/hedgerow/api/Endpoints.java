@@ -44,6 +44,7 @@ public final class Endpoints {
                     FleetEndpoints.class,
                     ClusterEndpoints.class,
                     AccessEndpoints.class,
+                    UserEndpoints.class,
                     TableEndpoints.class,
                     NodeEndpoints.class,
                     ConsoleEndpoints.class);

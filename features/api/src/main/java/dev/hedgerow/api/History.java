@@ -24,6 +24,7 @@ public final class History {
      * @param forkedAt the commit of the parent at which the branch starts
      * @param isProtected whether only merges of reviews change it
      * @param allowSelfMerge whether authors may merge their own reviews although it is protected
+     * @param approvals how many other people must approve a review of it
      * @param owner among tokens with a branch prefix, the only one that may change it
      * @param ahead the number of commits that the parent does not contain, at most 100
      * @param behind the number of commits of the parent that the branch does not contain, at most
@@ -42,6 +43,7 @@ public final class History {
             Optional<String> forkedAt,
             @JsonProperty("protected") boolean isProtected,
             boolean allowSelfMerge,
+            int approvals,
             Optional<String> owner,
             int ahead,
             int behind,
@@ -316,10 +318,17 @@ public final class History {
      * A request to change a branch.
      *
      * @param allowSelfMerge whether authors may merge their own reviews into the protected branch
+     * @param approvals how many users who are not its authors must approve a review. Then
+     *     administrators cannot commit directly either. Default: as before.
      */
     public record ChangeBranch(
             @JsonProperty("protected") boolean isProtected,
-            @Constraint(byDefault = "false") Optional<Boolean> allowSelfMerge) {}
+            @Constraint(byDefault = "false") Optional<Boolean> allowSelfMerge,
+            @Constraint(min = 0, max = 10) Optional<Integer> approvals) {
+        public ChangeBranch(boolean isProtected, Optional<Boolean> allowSelfMerge) {
+            this(isProtected, allowSelfMerge, Optional.empty());
+        }
+    }
 
     /**
      * A request to revert a branch to an earlier state.

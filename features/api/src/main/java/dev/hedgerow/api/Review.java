@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param merged the commit of the merge
  * @param leftOut what reviewers have taken out of the branch; absent in lists
  * @param notAutomatic why the rule of {@code into} has not merged it
+ * @param approvals absent if there are none and none are needed, and in lists
  */
 public record Review(
         String id,
@@ -43,7 +44,24 @@ public record Review(
         Optional<String> reason,
         Optional<String> merged,
         Optional<List<LeftOut>> leftOut,
-        Optional<String> notAutomatic) {
+        Optional<String> notAutomatic,
+        Optional<Approvals> approvals) {
+    /**
+     * Who has approved what would be merged now.
+     *
+     * @param needed by the target branch
+     */
+    public record Approvals(int needed, List<String> users) {}
+
+    /**
+     * A request to approve a review. Another commit or decision voids the approval.
+     *
+     * @param ifFrom the {@code fromCommit} that the caller has seen. It is needed if the review was
+     *     updated.
+     * @param ifDecisions the {@code decisions} that the caller has seen
+     */
+    public record ApproveReview(Optional<String> ifFrom, Optional<String> ifDecisions) {}
+
     /** A page of reviews, newest first. {@code next} is the position of the next page. */
     @SchemaName("ReviewPage")
     public record Reviews(String graph, List<Review> reviews, Optional<String> next) {}

@@ -174,4 +174,13 @@ public interface ReviewEndpoints {
                     Review.class);
 
     record CloseReviewRequest(String graph, String review, Optional<Review.CloseReview> body) {}
+
+    /** Approves a review, as a user who has signed in and is none of its authors. */
+    Endpoint<ApproveReviewRequest, Review> APPROVE_REVIEW =
+            Endpoint.post(
+                    "/v1/graphs/{graph}/reviews/{review}/approve",
+                    ApproveReviewRequest.class,
+                    Review.class);
+
+    record ApproveReviewRequest(String graph, String review, Review.ApproveReview body) {}
 }

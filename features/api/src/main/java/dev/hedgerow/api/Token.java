@@ -14,6 +14,7 @@ import java.util.Optional;
  *     deletion of graphs and the administration of tokens.
  * @param graphs the graphs that the token sees, as far as they exist. Absent: all graphs.
  * @param queries the stored queries to which the token is limited. Absent: it is not limited.
+ * @param name the actor of its commits: {@code USER via NAME} if a user owns it
  */
 public record Token(
         String id,
@@ -58,7 +59,9 @@ public record Token(
      * The caller and its permissions.
      *
      * @param right {@code write} includes {@code read}. {@code administer} includes both, and the
-     *     deletion of graphs and the administration of tokens.
+     *     deletion of graphs and the administration of tokens. Of a user, the highest on any graph.
+     * @param user who has signed in, or owns the token
+     * @param grants of that user
      */
     public record Self(
             String name,
@@ -66,7 +69,23 @@ public record Token(
             @Constraint(oneOf = {"read", "write", "administer"}) String right,
             Optional<List<String>> graphs,
             Optional<String> branches,
-            Optional<List<String>> queries) {}
+            Optional<List<String>> queries,
+            Optional<String> user,
+            Optional<List<Grant>> grants) {}
+
+    /**
+     * What a rule of the policy allows a user.
+     *
+     * @param graphs patterns
+     * @param branches patterns; they restrict only changes
+     * @param queries of the action {@code run}
+     */
+    public record Grant(
+            String rule,
+            List<String> actions,
+            List<String> graphs,
+            List<String> branches,
+            List<String> queries) {}
 
     /** A session of a browser, whose secret is only in its cookie. */
     public record Session(Instant expiresAt) {}
@@ -83,7 +102,10 @@ public record Token(
      *     one name followed by {@code $}. Default: all branches. An empty text means none.
      * @param queries names of stored queries. The token can then only run these, on its {@code
      *     graphs}, with their text of {@code main}. A mutation also needs the right {@code write}.
-     * @param validSeconds default: never expires
+     * @param validSeconds default: never expires. The token of a user needs it.
+     * @param ownerless whether an administrator who has signed in creates a token that is
+     *     independent of users. Otherwise it has at most the present grants of its owner, and never
+     *     approves.
      */
     public record CreateToken(
             @Constraint(min = 1, max = 128) String name,
@@ -91,8 +113,31 @@ public record Token(
             @Constraint(max = 100) Optional<List<String>> graphs,
             Optional<String> branches,
             @Constraint(max = 1000) Optional<List<String>> queries,
-            @Constraint(min = 1, max = 315_360_000) Optional<Long> validSeconds) {}
+            @Constraint(min = 1, max = 315_360_000) Optional<Long> validSeconds,
+            Optional<Boolean> ownerless) {
+        public CreateToken(
+                String name,
+                Optional<String> right,
+                Optional<List<String>> graphs,
+                Optional<String> branches,
+                Optional<List<String>> queries,
+                Optional<Long> validSeconds) {
+            this(name, right, graphs, branches, queries, validSeconds, Optional.empty());
+        }
+    }
 
-    /** A request to sign in, with either a one-time code or an access token. */
-    public record SignIn(Optional<String> code, Optional<String> token) {}
+    /**
+     * A request to sign in, with a one-time code, an access token, or the name and password of a
+     * user.
+     */
+    public record SignIn(
+            Optional<String> code,
+            Optional<String> token,
+            Optional<String> user,
+            Optional<String> password) {
+        @Override
+        public String toString() {
+            return "SignIn[]";
+        }
+    }
 }

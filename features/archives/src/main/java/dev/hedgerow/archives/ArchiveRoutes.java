@@ -5,10 +5,10 @@ import dev.hedgerow.api.ArchiveEndpoints.ListBackupsRequest;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import java.util.List;
 
@@ -26,15 +26,16 @@ final class ArchiveRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(ArchiveEndpoints.HIBERNATE_GRAPH, this::hibernate)
-                        .needs(AccessLevel.ADMINISTER, "hibernate a graph"),
-                Route.of(ArchiveEndpoints.WAKE_GRAPH, this::wake),
+                        .needs(Privilege.ADMINISTER, "hibernate a graph"),
+                Route.of(ArchiveEndpoints.WAKE_GRAPH, this::wake)
+                        .needs(Privilege.READ, "wake a graph"),
                 Route.of(ArchiveEndpoints.BACK_UP_GRAPH, this::backUp)
-                        .needs(AccessLevel.ADMINISTER, "back up a graph"),
+                        .needs(Privilege.ADMINISTER, "back up a graph"),
                 Route.of(ArchiveEndpoints.BACK_UP_CELL, (call, _) -> backUpCell(call))
-                        .needs(AccessLevel.ADMINISTER, "back up a cell"),
+                        .needs(Privilege.ADMINISTER, "back up a cell"),
                 Route.of(ArchiveEndpoints.LIST_BACKUPS, this::backups),
                 Route.of(ArchiveEndpoints.RESTORE_BACKUP, this::restore)
-                        .needs(AccessLevel.ADMINISTER, "restore a backup"));
+                        .needs(Privilege.ADMINISTER, "restore a backup"));
     }
 
     private Operation hibernate(Call call, OfGraph request) {

@@ -1,12 +1,12 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.api.Graph;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.OperationId;
@@ -45,8 +45,13 @@ final class ArchiveUseCases {
 
     /** The id of a graph that the caller may write to the archive location. */
     private String archived(Principal principal, String what, String graph) {
-        GraphId id = authorizer.entry(principal, AccessLevel.ADMINISTER, what, graph).id();
-        authorizer.checkAllBranches(principal, what);
+        GraphId id =
+                authorizer
+                        .checkAllBranches(
+                                principal,
+                                what,
+                                authorizer.entry(principal, Privilege.ADMINISTER, what, graph))
+                        .id();
         var _ = archive.open("graphs");
         return id.value();
     }
@@ -68,7 +73,7 @@ final class ArchiveUseCases {
     public GraphUseCases.Summary wake(Principal principal, String graph) {
         return graphs.show(
                 principal,
-                authorizer.graph(principal, AccessLevel.READ, "wake a graph", graph).id().value());
+                authorizer.graph(principal, Privilege.READ, "wake a graph", graph).id().value());
     }
 
     public OperationId backUp(Principal principal, String graph, Optional<String> key) {
@@ -85,7 +90,7 @@ final class ArchiveUseCases {
 
     /** Starts a backup of this cell, outside of its schedule. */
     public OperationId backUpCell(Principal principal, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up a cell");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "back up a cell");
         var _ = archive.open("cells");
         return core.once()
                 .enqueue(
@@ -100,10 +105,9 @@ final class ArchiveUseCases {
     /** The backups of all graphs that have had a name, or else those of this cell, newest first. */
     public List<Graph.ArchivedBackup> backups(Principal principal, Optional<String> graph) {
         if (graph.isPresent()) {
-            authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list backups");
+            authorizer.checkTenant(principal, Privilege.ADMINISTER, "list backups");
         } else {
-            authorizer.checkOperator(
-                    principal, AccessLevel.ADMINISTER, "list the backups of a cell");
+            authorizer.checkOperator(principal, Privilege.ADMINISTER, "list the backups of a cell");
         }
         return graph
                 .map(name -> BackupSeries.ofGraph(archive, principal.tenant(), name))
@@ -126,7 +130,7 @@ final class ArchiveUseCases {
             Optional<String> backup,
             String name,
             Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "restore a backup");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "restore a backup");
         var series = BackupSeries.ofGraph(archive, principal.tenant(), graph);
         return graphs.loadDump(
                 principal, name, GraphBackup.read(series, series.require(backup)), key);

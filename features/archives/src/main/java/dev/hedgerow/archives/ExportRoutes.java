@@ -5,12 +5,12 @@ import dev.hedgerow.api.ArchiveEndpoints.ExportRequest;
 import dev.hedgerow.api.ArchiveEndpoints.StartExportRequest;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.LineSink;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
@@ -40,9 +40,11 @@ final class ExportRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(ArchiveEndpoints.EXPORT, this::export),
+                Route.replying(ArchiveEndpoints.EXPORT, this::export)
+                        .needs(Privilege.READ, "export a graph")
+                        .announced(),
                 Route.of(ArchiveEndpoints.START_EXPORT, this::startExport)
-                        .needs(AccessLevel.ADMINISTER, "export to a location"));
+                        .needs(Privilege.ADMINISTER, "export to a location"));
     }
 
     private Operation startExport(Call call, StartExportRequest request) {

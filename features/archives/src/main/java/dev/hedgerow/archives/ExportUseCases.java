@@ -1,10 +1,10 @@
 package dev.hedgerow.archives;
 
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowUseCases;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.graph.Graph;
@@ -43,7 +43,7 @@ final class ExportUseCases {
             RowUseCases.Pinned at,
             Manifest.Format format,
             BiConsumer<String, byte[]> files) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "export rows", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "export rows", graph);
         var _ = export.write(subject(principal, open, at, format), files, (_, _) -> {});
     }
 
@@ -59,7 +59,7 @@ final class ExportUseCases {
             String to,
             Optional<String> key) {
         Graph open =
-                authorizer.graph(principal, AccessLevel.ADMINISTER, "export to a location", graph);
+                authorizer.graph(principal, Privilege.ADMINISTER, "export to a location", graph);
         String act = "export %s\n%s\n%s\n%s".formatted(open.id(), at, format, to);
         return new OperationId(
                 once.previousResult(principal, key, act)

@@ -8,9 +8,9 @@ import dev.hedgerow.api.AutomationEndpoints.PutScheduleRequest;
 import dev.hedgerow.api.AutomationEndpoints.PutWebhookRequest;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import java.time.Duration;
 import java.util.List;
@@ -28,22 +28,27 @@ final class AutomationRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(AutomationEndpoints.START_OPERATIONS, this::start)
-                        .needs(AccessLevel.WRITE, "start operations"),
+                        .needs(Privilege.WRITE, "start operations"),
                 Route.of(AutomationEndpoints.LIST_SCHEDULES, this::schedules),
                 Route.of(AutomationEndpoints.PUT_SCHEDULE, this::putSchedule)
-                        .needs(AccessLevel.ADMINISTER, "change a schedule"),
-                Route.of(AutomationEndpoints.DELETE_SCHEDULE, this::deleteSchedule),
+                        .needs(Privilege.ADMINISTER, "change a schedule"),
+                Route.of(AutomationEndpoints.DELETE_SCHEDULE, this::deleteSchedule)
+                        .needs(Privilege.ADMINISTER, "change a schedule"),
                 Route.of(
-                        AutomationEndpoints.PAUSE_SCHEDULE,
-                        (call, request) -> pause(call, request, true)),
+                                AutomationEndpoints.PAUSE_SCHEDULE,
+                                (call, request) -> pause(call, request, true))
+                        .needs(Privilege.ADMINISTER, "change a schedule"),
                 Route.of(
-                        AutomationEndpoints.RESUME_SCHEDULE,
-                        (call, request) -> pause(call, request, false)),
+                                AutomationEndpoints.RESUME_SCHEDULE,
+                                (call, request) -> pause(call, request, false))
+                        .needs(Privilege.ADMINISTER, "change a schedule"),
                 Route.of(AutomationEndpoints.LIST_WEBHOOKS, (call, _) -> webhooks(call)),
                 Route.of(AutomationEndpoints.PUT_WEBHOOK, this::putWebhook)
-                        .needs(AccessLevel.ADMINISTER, "change a webhook"),
-                Route.of(AutomationEndpoints.DELETE_WEBHOOK, this::deleteWebhook),
-                Route.of(AutomationEndpoints.TEST_WEBHOOK, this::testWebhook));
+                        .needs(Privilege.ADMINISTER, "change a webhook"),
+                Route.of(AutomationEndpoints.DELETE_WEBHOOK, this::deleteWebhook)
+                        .needs(Privilege.ADMINISTER, "delete a webhook"),
+                Route.of(AutomationEndpoints.TEST_WEBHOOK, this::testWebhook)
+                        .needs(Privilege.ADMINISTER, "test a webhook"));
     }
 
     private Operation.Page start(Call call, Automation.StartOperations body) {

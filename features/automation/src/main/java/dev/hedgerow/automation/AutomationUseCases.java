@@ -2,7 +2,6 @@ package dev.hedgerow.automation;
 
 import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
@@ -12,6 +11,7 @@ import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.egress.HttpSockets;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.graph.Branch;
@@ -170,7 +170,7 @@ final class AutomationUseCases {
     }
 
     public List<Automation.Schedule> schedules(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "list schedules", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "list schedules", graph);
         try (var now = core.store().snapshot()) {
             return schedules.group(now, open.id().value()).stream()
                     .map(each -> view(open, each))
@@ -227,8 +227,7 @@ final class AutomationUseCases {
     }
 
     private Graph scheduled(Principal principal, String graph) {
-        authorizer.checkAllBranches(principal, "change a schedule");
-        return authorizer.branch(principal, "change a schedule", graph, Branch.MAIN);
+        return authorizer.whole(principal, "change a schedule", graph);
     }
 
     private Schedule schedule(Graph graph, String name) {
@@ -267,7 +266,7 @@ final class AutomationUseCases {
     }
 
     public List<Automation.Webhook> webhooks(Principal principal) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list webhooks");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "list webhooks");
         try (var now = core.store().snapshot()) {
             return Webhook.all(now, principal.tenant()).stream()
                     .map(each -> view(each, Optional.empty()))
@@ -281,7 +280,7 @@ final class AutomationUseCases {
      */
     public Automation.Webhook putWebhook(
             Principal principal, String name, Automation.PutWebhook request) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "change a webhook");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "change a webhook");
         requireName("webhook", name);
         String url = request.url();
         String origin = allowedOrigin(url);
@@ -289,8 +288,7 @@ final class AutomationUseCases {
         Optional<Graph> graph =
                 request.graph()
                         .map(each ->
-                                authorizer.graph(
-                                        principal, AccessLevel.READ, "read a graph", each));
+                                authorizer.graph(principal, Privilege.READ, "read a graph", each));
         Optional<String> branch = branch(request, events);
         Optional<CommitTimestamp> head = branch.map(each -> graph.orElseThrow().head(each));
         var random = new byte[KEY_BYTES];
@@ -363,7 +361,7 @@ final class AutomationUseCases {
 
     /** Queues the event {@code webhook.test}. */
     public Operation testWebhook(Principal principal, String name, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "test a webhook");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "test a webhook");
         var made =
                 once.execute(
                         principal,
@@ -382,7 +380,7 @@ final class AutomationUseCases {
     }
 
     public Automation.Webhook deleteWebhook(Principal principal, String name) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "delete a webhook");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "delete a webhook");
         Webhook deleted =
                 core.store()
                         .transact(tx -> {

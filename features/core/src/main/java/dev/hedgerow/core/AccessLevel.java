@@ -1,15 +1,31 @@
 package dev.hedgerow.core;
 
-/** The access of a caller. Each level includes the previous ones. */
-public enum AccessLevel {
-    /** Read and query. */
-    READ,
-    /** Change graphs: create, write, branch, merge, load, warm. */
-    WRITE,
-    /** Change the node and its fleet, and delete graphs. */
-    ADMINISTER;
+import java.util.EnumSet;
+import java.util.Set;
 
-    public boolean includes(AccessLevel needed) {
-        return compareTo(needed) >= 0;
+/** The right of a token, a short form for the privileges of its grant. */
+public enum AccessLevel {
+    READ(EnumSet.of(Privilege.READ)),
+    WRITE(EnumSet.range(Privilege.READ, Privilege.CREATE)),
+    ADMINISTER(EnumSet.of(Privilege.ADMINISTER));
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Set<Privilege> privileges;
+
+    AccessLevel(Set<Privilege> privileges) {
+        this.privileges = Set.copyOf(privileges);
+    }
+
+    Set<Privilege> privileges() {
+        return privileges;
+    }
+
+    /** The lowest one that includes a privilege. */
+    static AccessLevel of(Privilege needed) {
+        return switch (needed) {
+            case RUN, READ -> READ;
+            case ADMINISTER -> ADMINISTER;
+            default -> WRITE;
+        };
     }
 }

@@ -2,11 +2,9 @@ package dev.hedgerow.core;
 
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
-import dev.hedgerow.core.Principal.Scope;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
-import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Key;
@@ -21,17 +19,18 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 
 /**
  * Bearer tokens. The store contains only their SHA-256. A token has 256 random bits, so looking up
  * its hash reveals nothing to an attacker.
  *
- * <p>A session is a token for a browser, with the rights of another token. It ends when that token
- * is revoked or expires, at most after a week. Lists of tokens do not contain it.
+ * <p>A session is the token of a browser, a password or a JWT. It ends with the token or user from
+ * which it is derived, at most after a week. Lists of tokens do not contain it.
  */
 public final class AccessTokens {
     /** The tenant of the first token, whose holder operates the node. */
@@ -44,26 +43,25 @@ public final class AccessTokens {
     private static final int REVOKED_AT_ONCE = 1_000;
     private static final Duration SESSION_MAX = Duration.ofDays(7);
 
-    /** Sessions of one token. A further one ends the oldest. */
+    /** Sessions of one token or user. A further one ends the oldest. */
     private static final int SESSIONS_MAX = 100;
 
-    /**
-     * An access token without its secret.
-     *
-     * @param id {@code to_…}, identifies the token and is not a secret
-     * @param actor the name in commits and operations
-     * @param issuer the actor who created it
-     * @param expires the end of its validity; empty for unlimited
-     */
-    public record AccessToken(
-            String id,
-            String actor,
-            String tenant,
-            AccessLevel right,
-            Scope scope,
-            String issuer,
-            Instant created,
-            Optional<Instant> expires) {}
+    private static final int OWNED_MAX = 100;
+
+    /** Callers with invented JWTs must not take all connections to the control cell. */
+    private static final int VERIFICATIONS_MAX = 32;
+
+    /** The control cell verifies a JWT, and stores a session under its hash. */
+    public static final CellLink.Method<Jwt, Boolean> VERIFY =
+            new CellLink.Method<>("session.verify", Jwt.class, Boolean.class);
+
+    /** An access token of an identity provider, and the address from which it came. */
+    public record Jwt(String text, String address) {
+        @Override
+        public String toString() {
+            return "Jwt[]";
+        }
+    }
 
     /** A session with its secret. */
     public record Session(String secret, Instant expires) {
@@ -74,9 +72,6 @@ public final class AccessTokens {
         }
     }
 
-    /** The row of a session has the id of its token after the fields of a token. */
-    private static final int TOKEN_FIELDS = 11;
-
     private static final CellLink.Method<Principal, Session> BEGIN =
             new CellLink.Method<>("session.begin", Principal.class, Session.class);
     private static final CellLink.Method<String, Boolean> END =
@@ -84,6 +79,9 @@ public final class AccessTokens {
 
     private final CellLink link;
     private final TokenCache rows;
+    private final Policies policies = new Policies();
+    private final AuditLog audit;
+    private final Semaphore verifications = new Semaphore(VERIFICATIONS_MAX);
 
     private final Store store;
     private final Environment environment;
@@ -92,8 +90,10 @@ public final class AccessTokens {
     /**
      * @param grace for which a node accepts cached tokens without the control cell
      */
-    public AccessTokens(Store store, CellLink link, Duration grace, Environment environment) {
+    public AccessTokens(
+            Store store, CellLink link, Duration grace, AuditLog audit, Environment environment) {
         this.link = link;
+        this.audit = audit;
         this.rows = new TokenCache(store, link, grace, environment);
         this.store = store;
         this.environment = environment;
@@ -115,7 +115,7 @@ public final class AccessTokens {
     }
 
     /** Tells all nodes about revoked tokens, and returns those that have not confirmed it. */
-    List<String> confirmRevocations() {
+    public List<String> confirmRevocations() {
         return rows.confirm();
     }
 
@@ -135,25 +135,21 @@ public final class AccessTokens {
      * Accepts a token from the token file as the administrator's, if the store does not have it.
      */
     public void admit(String secret) {
-        AccessToken token =
-                new AccessToken(
-                        newId(),
-                        "admin",
-                        TENANT,
-                        AccessLevel.ADMINISTER,
-                        Scope.TENANT,
-                        "the node",
-                        environment.clock().instant(),
-                        Optional.empty());
+        var token =
+                AccessToken.administrator(
+                        newId(), TENANT, "the node", environment.clock().instant());
         store.transact(tx -> {
             put(tx, secret, token);
             return secret;
         });
     }
 
-    /** Revokes the tokens, sessions and access keys of all tenants. The node does not serve yet. */
+    /**
+     * Revokes the tokens, sessions, passwords and access keys of all tenants. The node does not
+     * serve yet.
+     */
     public static void revokeAll(Store store) {
-        for (String kind : List.of("access", "token", "session", "key")) {
+        for (String kind : List.of("access", "token", "session", "owned", "password", "key")) {
             KeyRange rows = KeyRange.prefix(SERVICE, Tuple.of(kind));
             int deleted;
             do {
@@ -175,85 +171,220 @@ public final class AccessTokens {
         }
     }
 
-    /**
-     * The holder of the token.
-     *
-     * @throws HedgerowException UNAUTHENTICATED if the token is unknown or has expired; FORBIDDEN
-     *     if it is limited to stored queries. So every port and route refuses such a token, unless
-     *     it asks for {@link #anyCaller}.
-     */
-    public Principal caller(String secret) {
-        Principal principal = anyCaller(secret);
-        if (principal.scope().queries().isPresent()) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
-                            .formatted(principal.actor()),
-                    Map.of(
-                            "actor",
-                            principal.actor(),
-                            "needs",
-                            "a token that is not limited to queries"));
-        }
-        return principal;
+    /** Whether a secret is a JWT (RFC 7519), and neither a token nor a password. */
+    public static boolean isJwt(String secret) {
+        return secret.startsWith("eyJ") && secret.indexOf('.') > 0;
+    }
+
+    /** Whether a client means a secret as a token or JWT, where it could also send a password. */
+    public static boolean isBearer(String secret) {
+        return secret.startsWith(SECRET) || isJwt(secret);
     }
 
     /**
-     * The holder of the token, who may be limited to stored queries.
+     * The holder of a token, session or JWT.
      *
-     * @throws HedgerowException UNAUTHENTICATED if the token is unknown or has expired
+     * @param address of the client
+     * @throws HedgerowException UNAUTHENTICATED if it is unknown, has expired, or is for MCP;
+     *     FORBIDDEN if it is limited to stored queries. So every port and route refuses those,
+     *     unless it asks for {@link #anyCaller}.
      */
-    public Principal anyCaller(String secret) {
-        Optional<Tuple> row = rows.get(key(secret));
-        AccessToken token =
-                row.map(AccessTokens::decode)
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.UNAUTHENTICATED,
-                                        "The access token is not known here; send the one in the"
-                                                + " node's data directory, or ask for one"));
-        token.expires()
-                .filter(end -> !environment.clock().instant().isBefore(end))
-                .ifPresent(end -> {
-                    throw HedgerowException.of(
-                            Failure.UNAUTHENTICATED,
-                            "The access token %s expired at %s; ask for another one"
-                                    .formatted(token.id(), end));
-                });
-        Tuple fields = row.orElseThrow();
-        if (!areHere() && fields.size() == TOKEN_FIELDS) {
-            // requireValid must find it without the control cell
-            var _ = rows.get(byId(token.tenant(), token.id()));
+    public Principal caller(String secret, String address) {
+        Principal principal = anyCaller(secret, address);
+        if (principal.kind() == Principal.Kind.AGENT) {
+            throw onlyForMcp();
         }
-        return new Principal(
-                token.id(),
-                fields.size() > TOKEN_FIELDS ? fields.string(TOKEN_FIELDS) : token.id(),
-                token.actor(),
-                token.tenant(),
-                token.right(),
-                token.scope());
+        Authorizer.checkUnlimited(principal);
+        return principal;
+    }
+
+    public static HedgerowException onlyForMcp() {
+        return unauthenticated("This JWT has the audience of MCP, and is valid only there");
+    }
+
+    /**
+     * The same for one who may be an agent, or limited to stored queries.
+     *
+     * @throws HedgerowException UNAUTHENTICATED; UNAVAILABLE for a new JWT without its provider
+     */
+    public Principal anyCaller(String secret, String address) {
+        byte[] hash = Digests.sha256(secret);
+        Key key = SERVICE.key("access", hash);
+        try {
+            AccessToken token =
+                    rows.get(key)
+                            .or(() ->
+                                    isJwt(secret) && verify(new Jwt(secret, address))
+                                            ? rows.get(key)
+                                            : Optional.empty())
+                            .map(AccessToken::decode)
+                            .orElseThrow(() ->
+                                    unauthenticated(
+                                            isJwt(secret)
+                                                    ? "The session of this JWT has ended; sign in again"
+                                                    : "The access token is not known here; send the one in the node's data directory, or ask for one"));
+            if (hasExpired(token)) {
+                throw expired(
+                        "The access token %s expired at %s; ask for another one"
+                                .formatted(token.id(), token.expires().orElseThrow()),
+                        isJwt(secret));
+            }
+            boolean isOwned = token.owner().isPresent();
+            return new Principal(
+                    token.account(),
+                    token.actor(),
+                    token.tenant(),
+                    grants(rows::get, token),
+                    isOwned && token.kind() != Principal.Kind.PERSON
+                            ? Optional.of(token.grant())
+                            : Optional.empty(),
+                    Optional.empty(),
+                    new Principal.Credential(
+                            token.kind(),
+                            token.id(),
+                            HexFormat.of().formatHex(hash),
+                            token.owner().map(AccessToken.Owner::id),
+                            address));
+        } catch (HedgerowException e) {
+            if (e.failure() == Failure.UNAUTHENTICATED) {
+                audit.count(
+                        AuditLog.Subject.unknown(TENANT, address),
+                        "present a token",
+                        "",
+                        AuditLog.Outcome.REFUSED);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * @param canRefresh whether drivers should get another one from their provider, and try again
+     */
+    public static HedgerowException expired(String sentence, boolean canRefresh) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                sentence,
+                canRefresh ? Map.of("detail", "TokenExpired") : Map.of());
+    }
+
+    private static HedgerowException unauthenticated(String sentence) {
+        return HedgerowException.of(Failure.UNAUTHENTICATED, sentence);
+    }
+
+    public boolean exists(Reader reader, String secret) {
+        return reader.get(key(secret)).isPresent();
+    }
+
+    boolean isValid(String secret) {
+        return rows.get(key(secret))
+                .map(AccessToken::decode)
+                .filter(token -> !hasExpired(token))
+                .isPresent();
+    }
+
+    private boolean verify(Jwt jwt) {
+        if (!verifications.tryAcquire()) {
+            throw HedgerowException.of(
+                    Failure.OVERLOADED, "This node is checking too many new JWTs; try again");
+        }
+        try {
+            return link.call(Cell.CONTROL, VERIFY, jwt);
+        } finally {
+            verifications.release();
+        }
+    }
+
+    private boolean hasExpired(AccessToken token) {
+        return token.expires()
+                .filter(end -> !environment.clock().instant().isBefore(end))
+                .isPresent();
+    }
+
+    private List<Grant> grants(Function<Key, Optional<Tuple>> read, AccessToken token) {
+        return token.owner()
+                .map(user ->
+                        token.kind() == Principal.Kind.DELEGATE
+                                ? grantsOf(read, token.tenant(), user.name()).orElse(List.of())
+                                : policies.grants(read, token.tenant(), user.name(), user.groups()))
+                .orElseGet(() -> List.of(token.grant()));
+    }
+
+    private Optional<List<Grant>> grantsOf(
+            Function<Key, Optional<Tuple>> read, String tenant, String name) {
+        return read.apply(Users.key(tenant, name))
+                .map(Users::decode)
+                .map(user ->
+                        user.isDisabled()
+                                ? List.of()
+                                : policies.grants(
+                                        read,
+                                        tenant,
+                                        name,
+                                        user.groupsAt(environment.clock().instant())));
+    }
+
+    /** A user with the grants of now, to ask what that user may do; empty if there is none. */
+    public Optional<Principal> standIn(String tenant, String user) {
+        return grantsOf(rows::get, tenant, user)
+                .map(grants ->
+                        new Principal(
+                                user,
+                                user,
+                                tenant,
+                                grants,
+                                Optional.empty(),
+                                Optional.empty(),
+                                new Principal.Credential(
+                                        Principal.Kind.PERSON, "", "", Optional.of(""), "")));
+    }
+
+    /** The token or session of a caller. */
+    Optional<AccessToken> of(Principal principal) {
+        return rows.get(key(principal)).map(AccessToken::decode);
     }
 
     /**
      * For work that commits long after its request was authenticated.
      *
      * @throws HedgerowException UNAUTHENTICATED if the caller's token was revoked or has expired
-     *     since
+     *     since; FORBIDDEN if the caller has lost a grant
      */
-    void requireValid(Reader now, Principal principal) {
+    public void requireValid(Reader now, Principal principal) {
         Function<Key, Optional<Tuple>> read =
                 areHere() ? key -> now.get(key).map(Reader.Entry::tuple) : rows::get;
-        if (read.apply(byId(principal.tenant(), principal.account()))
-                .flatMap(hash -> read.apply(SERVICE.key("access", hash.bytes(0))))
-                .map(AccessTokens::decode)
-                .filter(token ->
-                        token.expires().map(environment.clock().instant()::isBefore).orElse(true))
-                .isEmpty()) {
-            throw HedgerowException.of(
-                    Failure.UNAUTHENTICATED,
-                    "The access token %s was revoked or has expired; ask for another one"
-                            .formatted(principal.account()));
+        AccessToken token =
+                read.apply(key(principal))
+                        .map(AccessToken::decode)
+                        .filter(each -> !hasExpired(each))
+                        .orElseThrow(() ->
+                                expired(
+                                        "The access token %s was revoked or has expired; ask for another one"
+                                                .formatted(principal.credential().id()),
+                                        principal.kind() == Principal.Kind.PERSON));
+        if (token.owner().isPresent()) {
+            List<Grant> present = grants(read, token);
+            if (!present.equals(principal.grants())
+                    && !Set.copyOf(present).containsAll(principal.grants())) {
+                throw HedgerowException.of(
+                        Failure.FORBIDDEN,
+                        "The policy has changed a grant of %s since this work began; try it again"
+                                .formatted(principal.actor()));
+            }
         }
+    }
+
+    /** Whether {@link #requireValid} passes, or cannot tell now. */
+    public boolean isValid(Principal principal) {
+        try (var now = store.snapshot()) {
+            requireValid(now, principal);
+            return true;
+        } catch (HedgerowException e) {
+            return e.failure().kind() != Failure.Kind.NOT_ALLOWED;
+        }
+    }
+
+    private static Key key(Principal principal) {
+        return SERVICE.key("access", HexFormat.of().parseHex(principal.credential().hash()));
     }
 
     /**
@@ -271,32 +402,93 @@ public final class AccessTokens {
         Instant now = environment.clock().instant();
         return store.transact(tx -> {
             AccessToken token =
-                    find(tx, principal.tenant(), principal.token())
+                    find(tx, principal.tenant(), principal.credential().id())
                             .orElseThrow(() ->
-                                    HedgerowException.of(
-                                            Failure.UNAUTHENTICATED,
+                                    unauthenticated(
                                             "A session begins with an access token, and %s is none"
-                                                    .formatted(principal.token())));
-            endSessions(tx, token, SESSIONS_MAX - 1, store.expiryTime());
+                                                    .formatted(principal.credential().id())));
             Instant latest = now.plus(SESSION_MAX);
             Instant expires = token.expires().filter(latest::isAfter).orElse(latest);
-            AccessToken session =
+            putSession(
+                    tx,
+                    secret,
+                    token.id(),
                     new AccessToken(
                             newId(),
-                            token.actor(),
+                            token.name(),
                             token.tenant(),
                             token.right(),
                             token.scope(),
                             token.actor(),
                             now,
-                            Optional.of(expires));
-            byte[] hash = Digests.sha256(secret);
-            tx.put(SERVICE.key("access", hash), encode(session).with(token.id()));
-            tx.put(
-                    SERVICE.key("session", token.tenant(), token.id(), session.id()),
-                    Tuple.of(hash, expires.toEpochMilli()));
+                            Optional.of(expires),
+                            token.account(),
+                            token.owner()));
+            audit.count(AuditLog.Subject.of(principal), "sign in", "", AuditLog.Outcome.DONE);
             return new Session(secret, expires);
         });
+    }
+
+    /**
+     * @param parent the id of the token or user with which it ends
+     */
+    public void putSession(Transaction tx, String secret, String parent, AccessToken session) {
+        endSessions(tx, session.tenant(), parent, SESSIONS_MAX - 1);
+        byte[] hash = Digests.sha256(secret);
+        tx.put(SERVICE.key("access", hash), session.encode());
+        tx.put(
+                SERVICE.key("session", session.tenant(), parent, session.id()),
+                Tuple.of(hash, session.expires().orElseThrow().toEpochMilli()));
+    }
+
+    /** Ends the expired sessions of a token or user, and the oldest ones beyond a number. */
+    public void endSessions(Transaction tx, String tenant, String parent, int keep) {
+        int kept = 0;
+        for (Reader.Entry entry :
+                tx.scan(
+                        KeyRange.prefix(SERVICE, Tuple.of("session", tenant, parent)),
+                        SESSIONS_MAX,
+                        Reader.Direction.DESCENDING)) {
+            Key row = SERVICE.key("access", entry.tuple().bytes(0));
+            if (entry.tuple().number(1) <= store.expiryTime().toEpochMilli()) {
+                // the copies in caches have expired too
+                tx.delete(row);
+                tx.delete(entry.key());
+            } else if (++kept > keep) {
+                TokenCache.revoke(tx, row);
+                tx.delete(entry.key());
+            }
+        }
+    }
+
+    /** Ends all sessions and tokens of a user. */
+    public void endAll(Transaction tx, String tenant, String user) {
+        endSessions(tx, tenant, user, 0);
+        owned(tx, tenant, user).forEach(each -> remove(tx, each));
+    }
+
+    /** The tokens of a user, in the order of creation. */
+    List<AccessToken> owned(Reader reader, String tenant, String user) {
+        return reader
+                .scan(
+                        KeyRange.prefix(SERVICE, Tuple.of("owned", tenant, user)),
+                        OWNED_MAX,
+                        Reader.Direction.ASCENDING)
+                .stream()
+                .flatMap(row -> find(reader, tenant, row.key().tuple().string(3)).stream())
+                .toList();
+    }
+
+    /** Whether the commits of a token could pass for those of a user with this name. */
+    public boolean hasActor(Reader reader, String tenant, String name) {
+        return StreamSupport.stream(
+                        reader.stream(KeyRange.prefix(SERVICE, Tuple.of("token", tenant)))
+                                .spliterator(),
+                        false)
+                .flatMap(row -> reader.get(SERVICE.key("access", row.tuple().bytes(0))).stream())
+                .anyMatch(row ->
+                        Principal.person(AccessToken.decode(row.tuple()).actor())
+                                .equalsIgnoreCase(name));
     }
 
     /** Ends a session. Other tokens stay valid. */
@@ -310,39 +502,37 @@ public final class AccessTokens {
         return store.transact(tx -> {
             Optional<AccessToken> session =
                     tx.get(key(secret))
-                            .map(entry -> decode(entry.tuple()))
+                            .map(entry -> AccessToken.decode(entry.tuple()))
                             .filter(token -> find(tx, token.tenant(), token.id()).isEmpty());
             session.ifPresent(_ -> TokenCache.revoke(tx, key(secret)));
             return session.isPresent();
         });
     }
 
-    /** Ends the expired sessions of a token, and the oldest ones beyond a number. */
-    private static void endSessions(Transaction tx, AccessToken token, int keep, Instant now) {
-        KeyRange all = KeyRange.prefix(SERVICE, Tuple.of("session", token.tenant(), token.id()));
-        List<Reader.Entry> sessions = tx.scan(all, SESSIONS_MAX, Reader.Direction.DESCENDING);
-        for (int i = 0; i < sessions.size(); i++) {
-            Tuple row = sessions.get(i).tuple();
-            if (i >= keep || row.number(1) <= now.toEpochMilli()) {
-                TokenCache.revoke(tx, SERVICE.key("access", row.bytes(0)));
-                tx.delete(sessions.get(i).key());
-            }
-        }
-    }
-
-    String newSecret() {
+    public String newSecret() {
         var secret = new byte[BYTES];
         environment.random().nextBytes(secret);
         return SECRET + HexFormat.of().formatHex(secret);
     }
 
-    String newId() {
+    public String newId() {
         return ID + ids.body();
     }
 
     void put(Transaction tx, String secret, AccessToken token) {
+        token.owner()
+                .ifPresent(user -> {
+                    List<AccessToken> owned = owned(tx, token.tenant(), user.id());
+                    owned.stream().filter(this::hasExpired).forEach(each -> remove(tx, each));
+                    if (owned.stream().filter(each -> !hasExpired(each)).count() >= OWNED_MAX) {
+                        throw HedgerowException.of(
+                                Failure.LIMIT_EXCEEDED,
+                                "A user has at most %d tokens: revoke one".formatted(OWNED_MAX));
+                    }
+                    tx.put(SERVICE.key("owned", token.tenant(), user.id(), token.id()), Tuple.of());
+                });
         byte[] hash = Digests.sha256(secret);
-        tx.put(SERVICE.key("access", hash), encode(token));
+        tx.put(SERVICE.key("access", hash), token.encode());
         tx.put(byId(token.tenant(), token.id()), Tuple.of(hash));
     }
 
@@ -354,7 +544,7 @@ public final class AccessTokens {
             return now.scan(rest, limit, Reader.Direction.ASCENDING).stream()
                     .map(entry -> SERVICE.key("access", entry.tuple().bytes(0)))
                     .flatMap(key -> now.get(key).stream())
-                    .map(entry -> decode(entry.tuple()))
+                    .map(entry -> AccessToken.decode(entry.tuple()))
                     .toList();
         }
     }
@@ -362,17 +552,20 @@ public final class AccessTokens {
     Optional<AccessToken> find(Reader reader, String tenant, String id) {
         return reader.get(byId(tenant, id))
                 .flatMap(entry -> reader.get(SERVICE.key("access", entry.tuple().bytes(0))))
-                .map(entry -> decode(entry.tuple()));
+                .map(entry -> AccessToken.decode(entry.tuple()));
     }
 
     /** Revokes the token, and ends its sessions. */
     void remove(Transaction tx, AccessToken token) {
-        endSessions(tx, token, 0, token.created());
+        endSessions(tx, token.tenant(), token.id(), 0);
+        token.owner()
+                .ifPresent(user ->
+                        tx.delete(SERVICE.key("owned", token.tenant(), user.id(), token.id())));
         Key id = byId(token.tenant(), token.id());
         tx.get(id)
                 .ifPresent(entry ->
                         TokenCache.revoke(tx, SERVICE.key("access", entry.tuple().bytes(0))));
-        TokenCache.revoke(tx, id);
+        tx.delete(id);
     }
 
     private static KeyRange all() {
@@ -385,56 +578,5 @@ public final class AccessTokens {
 
     private static Key byId(String tenant, String id) {
         return SERVICE.key("token", tenant, id);
-    }
-
-    private static Tuple encode(AccessToken token) {
-        return Tuple.of(
-                token.id(),
-                token.actor(),
-                token.tenant(),
-                token.right().name(),
-                token.issuer(),
-                token.created().toEpochMilli(),
-                token.expires().map(Instant::toEpochMilli).orElse(null),
-                token.scope().graphs().map(AccessTokens::encode).orElse(null),
-                token.scope().branches().orElse(null),
-                token.scope().queries().map(names -> Tuple.of(names.toArray())).orElse(null),
-                Tuple.of(token.scope().patterns().toArray()));
-    }
-
-    private static Tuple encode(NavigableSet<GraphId> graphs) {
-        return Tuple.of(graphs.stream().map(GraphId::value).toArray());
-    }
-
-    private static AccessToken decode(Tuple row) {
-        var scope =
-                new Scope(
-                        row.isNull(7)
-                                ? Optional.empty()
-                                : Optional.of(set(row.tuple(7), GraphId::new)),
-                        List.copyOf(set(row.tuple(10), pattern -> pattern)),
-                        row.isNull(8) ? Optional.empty() : Optional.of(row.string(8)),
-                        row.isNull(9)
-                                ? Optional.empty()
-                                : Optional.of(set(row.tuple(9), name -> name)));
-        return new AccessToken(
-                row.string(0),
-                row.string(1),
-                row.string(2),
-                AccessLevel.valueOf(row.string(3)),
-                scope,
-                row.string(4),
-                Instant.ofEpochMilli(row.number(5)),
-                row.isNull(6)
-                        ? Optional.empty()
-                        : Optional.of(Instant.ofEpochMilli(row.number(6))));
-    }
-
-    private static <T> NavigableSet<T> set(Tuple texts, Function<String, T> element) {
-        var set = new TreeSet<T>();
-        for (int i = 0; i < texts.size(); i++) {
-            set.add(element.apply(texts.string(i)));
-        }
-        return set;
     }
 }

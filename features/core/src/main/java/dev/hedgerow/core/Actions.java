@@ -64,12 +64,9 @@ public final class Actions {
                 engine.compaction(),
                 (principal, graph, branch) -> {
                     requireMain("compact", branch);
-                    authorizer.checkAllBranches(principal, "compact a graph");
+
                     return new CompactGraph.Request(
-                            authorizer
-                                    .branch(principal, "compact a graph", graph, branch)
-                                    .id()
-                                    .value());
+                            authorizer.whole(principal, "compact a graph", graph).id().value());
                 });
     }
 

@@ -10,15 +10,22 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks whether a caller can access a graph or a function. Every access to a graph passes through
- * it. A graph outside the tenant or the scope of the caller is reported as not found, so that its
+ * it. A graph outside the tenant or the grants of the caller is reported as not found, so that its
  * existence stays secret.
  *
  * <p>Each method takes the name of the action for error messages, for example {@code create a
@@ -34,6 +41,7 @@ public final class Authorizer {
     private final Function<GraphId, Optional<String>> elsewhere;
     private final Graphs graphs;
     private final GraphSizes sizes;
+    private final AuditLog audit;
 
     /**
      * @param elsewhere the names of graphs in other cells, as far as this one knows them
@@ -42,75 +50,226 @@ public final class Authorizer {
             Store store,
             Graphs graphs,
             GraphSizes sizes,
+            AuditLog audit,
             Function<GraphId, Optional<String>> elsewhere) {
         this.elsewhere = elsewhere;
         this.store = store;
         this.sizes = sizes;
         this.graphs = graphs;
+        this.audit = audit;
     }
 
-    /**
-     * Checks the caller's right. The caller of this method must restrict the result to the scope.
-     *
-     * @throws HedgerowException FORBIDDEN
-     */
-    public void check(Principal principal, AccessLevel needed, String what) {
-        if (!principal.right().includes(needed)) {
-            String word = needed.name().toLowerCase(Locale.ROOT);
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s may not %s: that needs the right '%s', and it has only '%s'"
-                            .formatted(
-                                    principal.actor(),
-                                    what,
-                                    word,
-                                    principal.right().name().toLowerCase(Locale.ROOT)),
-                    Map.of("actor", principal.actor(), "needs", word));
+    public AuditLog audit() {
+        return audit;
+    }
+
+    /** Whether some grant has a privilege. That alone allows nothing on a graph. */
+    public static boolean has(Principal principal, Privilege needed) {
+        return allows(principal, grant -> grant.has(needed));
+    }
+
+    /** Whether the caller has a privilege on a graph, on whichever branch. */
+    public static boolean allows(Principal principal, Privilege needed, GraphId id, String name) {
+        return allows(principal, on(needed, id, name));
+    }
+
+    public static boolean allows(Principal principal, Privilege needed, CatalogEntry graph) {
+        return allows(principal, needed, graph.id(), graph.name());
+    }
+
+    /** Whether the caller has a privilege on a branch, whatever its protection. */
+    public static boolean allows(
+            Principal principal, Privilege needed, CatalogEntry graph, Branch branch) {
+        return allows(
+                        principal,
+                        on(needed, graph.id(), graph.name())
+                                .and(grant -> grant.includesBranch(branch.name())))
+                && !belongsToAnother(principal, branch);
+    }
+
+    public static boolean allowsInTenant(Principal principal, Privilege needed) {
+        return allows(principal, inTenant(needed));
+    }
+
+    public static boolean mayCreate(Principal principal, String name) {
+        return allows(principal, creating(name));
+    }
+
+    /** The stored queries to which the caller is limited on a graph; empty if it may read. */
+    public static Optional<NavigableSet<String>> queries(Principal principal, CatalogEntry graph) {
+        return allows(principal, Privilege.READ, graph)
+                ? Optional.empty()
+                : Optional.of(
+                        Stream.concat(principal.ceiling().stream(), principal.grants().stream())
+                                .flatMap(grant -> grant.queries().stream())
+                                .filter(name ->
+                                        allows(principal.running(name), Privilege.READ, graph))
+                                .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** Whether a statement of the caller could change something. */
+    public static boolean mayChange(Principal principal) {
+        return principal.kind() == Principal.Kind.PERSON
+                || allows(principal, grant -> grant.level() != AccessLevel.READ);
+    }
+
+    static boolean readsAll(Principal principal) {
+        return allows(principal, grant -> grant.has(Privilege.READ) && grant.hasAllGraphs());
+    }
+
+    private static boolean allows(Principal principal, Predicate<Grant> request) {
+        return principal.allowing(request).isPresent();
+    }
+
+    private static Predicate<Grant> on(Privilege needed, GraphId id, String name) {
+        return grant -> grant.has(needed) && grant.includes(id, name);
+    }
+
+    private static Predicate<Grant> inTenant(Privilege needed) {
+        return grant -> grant.has(needed) && grant.hasAllGraphs() && grant.hasAllBranches();
+    }
+
+    /** A restricted token creates no graph. */
+    private static Predicate<Grant> creating(String name) {
+        return grant ->
+                grant.rule().isEmpty()
+                        ? inTenant(Privilege.CREATE).test(grant)
+                        : grant.has(Privilege.CREATE) && grant.includesName(name);
+    }
+
+    /** The id of the first rule that gives a user a privilege on a name, which need not exist. */
+    public static Optional<String> rule(
+            Principal user, Privilege needed, String graph, String branch) {
+        boolean isOfGraph =
+                needed == Privilege.RUN || needed == Privilege.READ || needed == Privilege.CREATE;
+        return user.allowing(grant ->
+                        grant.has(needed)
+                                && grant.includesName(graph)
+                                && (isOfGraph || grant.includesBranch(branch)))
+                .map(Grant::rule);
+    }
+
+    private void require(Principal principal, Predicate<Grant> request, Refusal otherwise) {
+        if (!allows(principal, request)) {
+            throw refuse(
+                    principal,
+                    otherwise.what(),
+                    otherwise.graph(),
+                    otherwise.failure(principal, principal.ofToken().filter(request.negate())));
         }
     }
 
+    /** Counts a refusal for the audit log. */
+    private HedgerowException refuse(
+            Principal principal, String what, String graph, HedgerowException failure) {
+        audit.count(AuditLog.Subject.of(principal), what, graph, AuditLog.Outcome.REFUSED);
+        return failure;
+    }
+
     /**
-     * Checks the caller's right for the complete tenant.
+     * Checks {@link #has}. The caller of this method must restrict the result to the graphs of the
+     * grants.
      *
-     * @throws HedgerowException FORBIDDEN
+     * @throws HedgerowException FORBIDDEN, like all other checks
      */
-    public void checkTenant(Principal principal, AccessLevel needed, String what) {
-        check(principal, needed, what);
-        if (!principal.scope().isWhole()) {
+    public void check(Principal principal, Privilege needed, String what) {
+        require(principal, grant -> grant.has(needed), new Refusal(needed, what, "", ""));
+    }
+
+    /** Refuses a caller who can do nothing but run stored queries. */
+    public static void checkUnlimited(Principal principal) {
+        if (has(principal, Privilege.RUN) && !has(principal, Privilege.READ)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
-                    "The token of %s may not %s: it is restricted to %s. Use a token without a restriction of graphs or branches"
-                            .formatted(principal.actor(), what, principal.scope().restriction()),
-                    Map.of("actor", principal.actor(), "needs", "a token for all graphs"));
+                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
+                            .formatted(principal.actor()),
+                    Map.of(
+                            "actor",
+                            principal.actor(),
+                            "needs",
+                            "a token that is not limited to queries"));
         }
+    }
+
+    /** Checks a privilege for the complete tenant. */
+    public void checkTenant(Principal principal, Privilege needed, String what) {
+        require(principal, inTenant(needed), new Refusal(needed, what, "*", ""));
     }
 
     /** {@link #checkTenant} for what all tenants share: nodes, cells, backups and tables. */
-    public void checkOperator(Principal principal, AccessLevel needed, String what) {
+    public void checkOperator(Principal principal, Privilege needed, String what) {
         checkTenant(principal, needed, what);
         if (!principal.tenant().equals(AccessTokens.TENANT)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s may not %s: that is for the tenant '%s', which operates the fleet"
-                            .formatted(principal.actor(), what, AccessTokens.TENANT),
-                    Map.of("actor", principal.actor(), "needs", "a token of the operator"));
+            throw refuse(
+                    principal,
+                    what,
+                    "",
+                    HedgerowException.of(
+                            Failure.FORBIDDEN,
+                            "The token of %s may not %s: that is for the tenant '%s', which operates the fleet"
+                                    .formatted(principal.actor(), what, AccessTokens.TENANT),
+                            Map.of(
+                                    "actor",
+                                    principal.actor(),
+                                    "needs",
+                                    "a token of the operator")));
         }
     }
 
+    public void checkCreate(Principal principal, String what, String name) {
+        require(principal, creating(name), new Refusal(Privilege.CREATE, what, name, ""));
+    }
+
+    /** A name decides which rules hold for a graph, so a user must administer it. */
+    void checkName(Principal principal, String what, String name) {
+        require(
+                principal,
+                grant ->
+                        grant.rule().isEmpty()
+                                ? inTenant(Privilege.WRITE).test(grant)
+                                : grant.has(Privilege.ADMINISTER)
+                                        && grant.includesName(name)
+                                        && grant.hasAllBranches(),
+                new Refusal(
+                        principal.kind() == Principal.Kind.TOKEN
+                                ? Privilege.WRITE
+                                : Privilege.ADMINISTER,
+                        what,
+                        name,
+                        ""));
+    }
+
     /**
-     * Whether the caller's scope has a graph, by its id or by the last name that it had in this
-     * cell.
+     * Whether the caller has a privilege on a graph, by its id or by the last name that it had in
+     * this cell.
      */
+    public boolean allows(Principal principal, Privilege needed, GraphId id) {
+        return allows(
+                        principal,
+                        grant ->
+                                grant.has(needed)
+                                        && (grant.hasAllGraphs() || grant.ids().contains(id)))
+                || lastName(id).filter(name -> allows(principal, needed, id, name)).isPresent();
+    }
+
+    /** Whether the caller can read a graph. */
     public boolean includes(Principal principal, GraphId id) {
-        Principal.Scope scope = principal.scope();
+        return allows(principal, Privilege.READ, id);
+    }
+
+    /** Also of a graph that was deleted or has moved. */
+    CatalogEntry lastEntry(GraphId id) {
+        return graphs.lastEntry(id);
+    }
+
+    private Optional<String> lastName(GraphId id) {
         try {
-            return scope.includes(
-                    id, scope.patterns().isEmpty() ? "" : graphs.lastEntry(id).name());
+            return Optional.of(graphs.lastEntry(id).name());
         } catch (HedgerowException e) {
             if (e.failure() != Failure.GRAPH_NOT_FOUND) {
                 throw e;
             }
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -120,22 +279,21 @@ public final class Authorizer {
      * @throws HedgerowException FORBIDDEN; GRAPH_NOT_FOUND, also for a graph of another tenant or
      *     outside the caller's scope
      */
-    public Graph graph(Principal principal, AccessLevel needed, String what, String nameOrId) {
+    public Graph graph(Principal principal, Privilege needed, String what, String nameOrId) {
         return graphs.open(entry(principal, needed, what, nameOrId));
     }
 
     /** The same without waking a hibernated graph. */
-    public CatalogEntry entry(
-            Principal principal, AccessLevel needed, String what, String nameOrId) {
+    public CatalogEntry entry(Principal principal, Privilege needed, String what, String nameOrId) {
         check(principal, needed, what);
         try (var now = store.snapshot()) {
             return graph(now, principal, needed, what, nameOrId);
         }
     }
 
-    /** {@link #graph(Principal, AccessLevel, String, String)} at the reader's timestamp. */
+    /** {@link #graph(Principal, Privilege, String, String)} at the reader's timestamp. */
     public CatalogEntry graph(
-            Reader reader, Principal principal, AccessLevel needed, String what, String nameOrId) {
+            Reader reader, Principal principal, Privilege needed, String what, String nameOrId) {
         check(principal, needed, what);
         GraphId id =
                 GraphId.matches(nameOrId)
@@ -148,56 +306,131 @@ public final class Authorizer {
             entry = graphs.entry(reader, id);
         } catch (HedgerowException e) {
             // not even the reason is for other callers
-            throw includes(principal, id)
+            throw allows(principal, Privilege.RUN, id)
                             && (e.failure() != Failure.MOVED
                                     || graphs.lastEntry(id).tenant().equals(principal.tenant()))
                     ? e
                     : missing(principal, nameOrId);
         }
-        if (!principal.scope().includes(id, entry.name())
+        if (!allows(principal, Privilege.RUN, entry)
                 || !entry.tenant().equals(principal.tenant())) {
-            throw missing(principal, nameOrId);
+            throw refuse(
+                    principal,
+                    what,
+                    entry.tenant().equals(principal.tenant()) ? entry.name() : "",
+                    missing(principal, nameOrId));
+        }
+        require(
+                principal,
+                on(needed, id, entry.name()),
+                new Refusal(needed, what, entry.name(), ""));
+        if (needed == Privilege.READ) {
+            audit.countRead(principal, entry.name());
         }
         return entry;
     }
 
-    /**
-     * A graph for a write to a branch.
-     *
-     * @throws HedgerowException as {@link #graph(Principal, AccessLevel, String, String)};
-     *     FORBIDDEN for a branch outside the caller's scope, or a private one of another actor
-     */
+    /** A graph for a write to a branch. */
     public Graph branch(Principal principal, String what, String nameOrId, String branch) {
-        Graph graph = graph(principal, AccessLevel.WRITE, what, nameOrId);
-        checkBranch(principal, what, branch);
-        if (principal.scope().branches().isPresent()) {
-            checkOwner(principal, what, graph.branch(branch));
+        return branch(principal, Privilege.WRITE, what, nameOrId, branch);
+    }
+
+    /**
+     * A graph for a change of a branch.
+     *
+     * @throws HedgerowException as {@link #graph(Principal, Privilege, String, String)}; FORBIDDEN
+     *     for a branch outside the caller's grants, or a private one of another actor
+     */
+    public Graph branch(
+            Principal principal, Privilege needed, String what, String nameOrId, String branch) {
+        Graph graph = graph(principal, needed, what, nameOrId);
+        checkBranch(principal, needed, what, graph.entry(), branch);
+        if (keepsPrivate(principal) && belongsToAnother(principal, graph.branch(branch))) {
+            throw refuse(
+                    principal,
+                    what,
+                    graph.entry().name(),
+                    HedgerowException.of(
+                            Failure.FORBIDDEN,
+                            "The token of %s may not %s: the branch '%s' belongs to %s. Create a branch of your own"
+                                    .formatted(
+                                            principal.actor(),
+                                            what,
+                                            branch,
+                                            graph.branch(branch).actor()),
+                            Map.of("actor", principal.actor(), "branch", branch)));
         }
         return graph;
     }
 
-    /** Whether the caller's right and scope include a branch, whatever its protection. */
-    public static boolean mayWrite(Principal principal, Branch branch) {
-        return principal.right().includes(AccessLevel.WRITE)
-                && principal.scope().includesBranch(branch.name())
-                && !belongsToAnother(principal, branch);
+    /** Checks a privilege on branches with this name. */
+    public void checkBranch(
+            Principal principal, Privilege needed, String what, CatalogEntry graph, String branch) {
+        Predicate<Grant> request =
+                on(needed, graph.id(), graph.name()).and(grant -> grant.includesBranch(branch));
+        // a rebuild merges its branch with the rights of the source, also into a protected main
+        if (branch.startsWith(SOURCE_BRANCHES)) {
+            checkBranch(
+                    principal,
+                    Privilege.ADMINISTER,
+                    what + " below " + SOURCE_BRANCHES,
+                    graph,
+                    Branch.MAIN);
+        }
+        require(principal, request, new Refusal(needed, what, graph.name(), branch));
+    }
+
+    /**
+     * What affects every branch, such as an erasure, needs the right to administer, and all
+     * branches.
+     */
+    public CatalogEntry checkAllBranches(Principal principal, String what, CatalogEntry graph) {
+        require(
+                principal,
+                on(Privilege.ADMINISTER, graph.id(), graph.name()).and(Grant::hasAllBranches),
+                new Refusal(Privilege.ADMINISTER, what, graph.name(), "*"));
+        return graph;
+    }
+
+    /** The graph for that, at the reader's timestamp. */
+    public CatalogEntry whole(Reader reader, Principal principal, String what, String nameOrId) {
+        return checkAllBranches(
+                principal, what, graph(reader, principal, Privilege.ADMINISTER, what, nameOrId));
+    }
+
+    public Graph whole(Principal principal, String what, String nameOrId) {
+        return graphs.open(
+                checkAllBranches(
+                        principal, what, entry(principal, Privilege.ADMINISTER, what, nameOrId)));
     }
 
     /** Tokens that share a branch prefix do not share the branches that they create. */
+    static boolean keepsPrivate(Principal principal) {
+        return principal.kind() == Principal.Kind.TOKEN
+                && !principal.grants().getFirst().hasAllBranches();
+    }
+
     private static boolean belongsToAnother(Principal principal, Branch branch) {
-        return principal.scope().branches().isPresent()
+        return keepsPrivate(principal)
                 && branch.rules().isPrivate()
                 && !branch.actor().equals(principal.actor());
     }
 
-    private static void checkOwner(Principal principal, String what, Branch branch) {
-        if (belongsToAnother(principal, branch)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s may not %s: the branch '%s' belongs to %s. Create a branch of your own"
-                            .formatted(principal.actor(), what, branch.name(), branch.actor()),
-                    Map.of("actor", principal.actor(), "branch", branch.name()));
-        }
+    /** How the names of the caller's new branches must begin. */
+    public static String branchPrefix(Principal principal, Predicate<Grant> ofGraph) {
+        return Stream.concat(principal.ceiling().stream(), principal.grants().stream())
+                .filter(grant -> grant.has(Privilege.WRITE))
+                .flatMap(grant -> grant.branches().stream())
+                .filter(pattern -> pattern.indexOf('*') == pattern.length() - 1)
+                .map(pattern -> pattern.replace("*", ""))
+                .filter(prefix ->
+                        allows(
+                                principal,
+                                ofGraph.and(grant ->
+                                        grant.has(Privilege.WRITE)
+                                                && grant.includesBranch(prefix + "-"))))
+                .min(Comparator.comparingInt(String::length))
+                .orElse("");
     }
 
     /**
@@ -207,14 +440,71 @@ public final class Authorizer {
      *     right to administer
      */
     public Graph publish(Principal principal, String what, String nameOrId, String branch) {
-        Graph graph = branch(principal, what, nameOrId, branch);
+        Graph graph = branch(principal, Privilege.RELEASE, what, nameOrId, branch);
         if (isProtected(graph, branch)) {
-            check(
+            checkBranch(
                     principal,
-                    AccessLevel.ADMINISTER,
-                    "%s while '%s' is protected".formatted(what, branch));
+                    Privilege.ADMINISTER,
+                    "%s while '%s' is protected".formatted(what, branch),
+                    graph.entry(),
+                    branch);
         }
         return graph;
+    }
+
+    /** {@link #commit} for a change that must be possible above the quota too. */
+    public Graph change(
+            Principal principal, Privilege needed, String what, String nameOrId, String branch) {
+        Graph graph = branch(principal, needed, what, nameOrId, branch);
+        if (!mayCommit(principal, graph, branch)) {
+            throw refuse(
+                    principal,
+                    what,
+                    graph.entry().name(),
+                    HedgerowException.of(
+                            Failure.FORBIDDEN,
+                            "The branch %s of %s is protected: %s on another branch, and open a review of it"
+                                    .formatted(branch, graph.entry().name(), what),
+                            Map.of("actor", principal.actor(), "branch", branch)));
+        }
+        return graph;
+    }
+
+    /**
+     * Whether the protection of a branch allows the caller to commit. Approvals bind administrators
+     * too.
+     */
+    public static boolean mayCommit(Principal principal, Graph graph, String branch) {
+        return graph.findBranch(branch)
+                .filter(found -> found.rules().isProtected())
+                .map(found ->
+                        allows(principal, Privilege.ADMINISTER, graph.entry(), found)
+                                && (found.rules().approvals() == 0
+                                        || principal.kind() == Principal.Kind.NODE))
+                .orElse(true);
+    }
+
+    /**
+     * For the transaction of a merge or revert, after its changes: it may change the schema only if
+     * the caller may.
+     */
+    public Consumer<Transaction> schemaGuard(Principal principal, Graph graph, String branch) {
+        Optional<Branch> before =
+                graph.findBranch(branch)
+                        .filter(found ->
+                                !allows(principal, Privilege.SCHEMA, graph.entry(), found));
+        return tx ->
+                before.ifPresent(found -> {
+                    if (graph.findBranch(tx, branch).orElseThrow().schemaVersion()
+                            != found.schemaVersion()) {
+                        checkBranch(
+                                principal,
+                                Privilege.SCHEMA,
+                                "change the schema by a merge or revert",
+                                graph.entry(),
+                                branch);
+                    }
+                });
     }
 
     /**
@@ -225,74 +515,15 @@ public final class Authorizer {
      *     LIMIT_EXCEEDED above the tenant's quota
      */
     public Graph commit(Principal principal, String what, String nameOrId, String branch) {
-        Graph graph = change(principal, what, nameOrId, branch);
+        Graph graph = change(principal, Privilege.WRITE, what, nameOrId, branch);
         checkStorage(principal);
         sizes.checkTier(graph.entry());
         return graph;
     }
 
-    /**
-     * What affects every branch, such as an erasure, needs the right to administer, and all
-     * branches.
-     */
-    public void checkAllBranches(Principal principal, String what) {
-        check(principal, AccessLevel.ADMINISTER, what);
-        if (principal.scope().branches().isPresent()) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s may not %s: that affects all branches, and it is restricted to %s"
-                            .formatted(principal.actor(), what, principal.scope().restriction()),
-                    Map.of("actor", principal.actor(), "needs", "a token for all branches"));
-        }
-    }
-
     /** Fails with LIMIT_EXCEEDED if the caller's tenant has used its disk space. */
     public void checkStorage(Principal principal) {
         sizes.checkQuota(principal.tenant());
-    }
-
-    /** {@link #commit} for a change that must be possible above the quota too. */
-    public Graph change(Principal principal, String what, String nameOrId, String branch) {
-        Graph graph = branch(principal, what, nameOrId, branch);
-        if (!mayCommit(principal, graph, branch)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    ("The branch %s of %s is protected: %s on another branch, and open a review of"
-                                    + " it")
-                            .formatted(branch, graph.entry().name(), what),
-                    Map.of("actor", principal.actor(), "branch", branch));
-        }
-        return graph;
-    }
-
-    /** Whether the protection of a branch allows the caller to commit. */
-    public boolean mayCommit(Principal principal, Graph graph, String branch) {
-        return principal.right().includes(AccessLevel.ADMINISTER) || !isProtected(graph, branch);
-    }
-
-    /**
-     * Checks that the caller can write to branches with this name.
-     *
-     * @throws HedgerowException FORBIDDEN
-     */
-    public void checkBranch(Principal principal, String what, String branch) {
-        check(principal, AccessLevel.WRITE, what);
-        // a rebuild merges its branch with the rights of the source, also into a protected main
-        if (branch.startsWith(SOURCE_BRANCHES)) {
-            check(principal, AccessLevel.ADMINISTER, what + " below " + SOURCE_BRANCHES);
-            checkBranch(principal, what, Branch.MAIN);
-        }
-        if (!principal.scope().includesBranch(branch)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s may not %s: it cannot write to the branch '%s'. It is restricted to %s"
-                            .formatted(
-                                    principal.actor(),
-                                    what,
-                                    branch,
-                                    principal.scope().restriction()),
-                    Map.of("actor", principal.actor(), "branch", branch));
-        }
     }
 
     /** The name of a graph that the caller can access; empty if it was deleted. */
@@ -303,7 +534,7 @@ public final class Authorizer {
     public HedgerowException missing(Principal principal, String nameOrId) {
         List<String> names =
                 graphs.list(principal.tenant(), Optional.empty(), NAMES_LOOKED_AT).stream()
-                        .filter(entry -> principal.scope().includes(entry.id(), entry.name()))
+                        .filter(entry -> allows(principal, Privilege.RUN, entry))
                         .map(CatalogEntry::name)
                         .toList();
         String meant =

@@ -32,6 +32,8 @@ import java.util.function.LongConsumer;
 /** Lists branches, tags and history; creates, reverts and deletes branches and tags. */
 public final class BranchUseCases {
     /** The maximum number of branches whose changes are signalled. */
+    private static final int APPROVALS_MAX = 10;
+
     private static final int WATCHED_MAX = 1_000;
 
     private final Engine engine;
@@ -77,9 +79,9 @@ public final class BranchUseCases {
             Optional<Lifetime> lifetime,
             Optional<String> key) {
         var _ = lifetime.map(GraphSettings::encode);
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a branch", graph);
-        authorizer.checkBranch(principal, "create a branch", name);
-        var rules = new Branch.Rules(false, false, principal.scope().branches().isPresent());
+        Graph open = authorizer.graph(principal, Privilege.WRITE, "create a branch", graph);
+        authorizer.checkBranch(principal, Privilege.WRITE, "create a branch", open.entry(), name);
+        var rules = new Branch.Rules(false, false, Authorizer.keepsPrivate(principal), 0);
         Optional<IdempotencyKey> once = idempotency(principal, key);
         Branch created =
                 open.createBranch(
@@ -100,21 +102,22 @@ public final class BranchUseCases {
     /** The branches after the given one, ordered by name. */
     public List<Branch> list(Principal principal, String graph, Optional<String> after, int limit) {
         return authorizer
-                .graph(principal, AccessLevel.READ, "list branches", graph)
+                .graph(principal, Privilege.READ, "list branches", graph)
                 .branches(after, limit);
     }
 
     /** A branch with its relation to its parent and to the caller. */
     public History.Branch details(Principal principal, String graph, Branch branch) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a branch", graph);
-        boolean mayMerge = Authorizer.mayWrite(principal, branch);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read a branch", graph);
+
         // a branch that starts at a tag can outlive its parent
         Optional<String> parent = branch.parent().filter(name -> open.findBranch(name).isPresent());
         var may = new ArrayList<String>();
-        if (mayMerge && authorizer.mayCommit(principal, open, branch.name())) {
+        if (Authorizer.allows(principal, Privilege.WRITE, open.entry(), branch)
+                && Authorizer.mayCommit(principal, open, branch.name())) {
             may.add("write");
         }
-        if (mayMerge) {
+        if (Authorizer.allows(principal, Privilege.APPROVE, open.entry(), branch)) {
             may.add("merge");
         }
         CommitTimestamp head = open.head(branch.name());
@@ -133,6 +136,7 @@ public final class BranchUseCases {
                 branch.parent().map(_ -> branch.fork().toString()),
                 branch.rules().isProtected(),
                 branch.rules().allowsSelfMerge(),
+                branch.rules().approvals(),
                 Optional.of(branch.actor()).filter(_ -> branch.rules().isPrivate()),
                 parent.map(name -> open.missingCommits(name, branch.name())).orElse(0),
                 parent.map(name -> open.missingCommits(branch.name(), name)).orElse(0),
@@ -163,9 +167,16 @@ public final class BranchUseCases {
             String name,
             boolean protect,
             boolean selfMerge,
+            Optional<Integer> wanted,
             Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "protect a branch", graph);
-        var _ = authorizer.branch(principal, "protect a branch", graph, name);
+        Graph open =
+                authorizer.branch(principal, Privilege.ADMINISTER, "protect a branch", graph, name);
+        int approvals = wanted.orElse(protect ? open.branch(name).rules().approvals() : 0);
+        if (approvals < 0 || approvals > APPROVALS_MAX || (approvals > 0 && !protect)) {
+            throw Call.invalid(
+                    "A protected branch needs 0 to %d approvals, and another one none"
+                            .formatted(APPROVALS_MAX));
+        }
         if (selfMerge && !protect) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -178,10 +189,24 @@ public final class BranchUseCases {
                         .execute(
                                 principal,
                                 key,
-                                "protect %s %s %s %s"
-                                        .formatted(open.id(), name, protect, selfMerge),
+                                "protect %s %s %s %s %s"
+                                        .formatted(open.id(), name, protect, selfMerge, wanted),
                                 tx -> {
-                                    open.protect(tx, name, protect, selfMerge);
+                                    open.protect(tx, name, protect, selfMerge, approvals);
+                                    authorizer
+                                            .audit()
+                                            .record(
+                                                    tx,
+                                                    principal,
+                                                    protect
+                                                            ? "protect a branch"
+                                                            : "unprotect a branch",
+                                                    open.entry().name(),
+                                                    name,
+                                                    protect
+                                                            ? "approvals %d, self-merge %s"
+                                                                    .formatted(approvals, selfMerge)
+                                                            : "");
                                     return name;
                                 });
         return details(principal, graph, open.branch(name));
@@ -190,7 +215,7 @@ public final class BranchUseCases {
     /** Deletes a branch, and closes the reviews from and into it. */
     public History.Branch delete(
             Principal principal, String graph, String name, Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "delete a branch", graph);
+        Graph open = authorizer.graph(principal, Privilege.WRITE, "delete a branch", graph);
 
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor
@@ -203,11 +228,21 @@ public final class BranchUseCases {
                                     var _ =
                                             authorizer.change(
                                                     principal,
+                                                    Privilege.WRITE,
                                                     "delete a branch",
                                                     open.id().value(),
                                                     name);
                                     String head = open.head(name).toString();
                                     engine.deleteBranch(tx, open, name, principal.actor());
+                                    authorizer
+                                            .audit()
+                                            .record(
+                                                    tx,
+                                                    principal,
+                                                    "delete a branch",
+                                                    open.entry().name(),
+                                                    name,
+                                                    head);
                                     return head;
                                 });
         engine.freeBranch(open, name);
@@ -220,6 +255,7 @@ public final class BranchUseCases {
                 Optional.empty(),
                 false,
                 false,
+                0,
                 Optional.empty(),
                 0,
                 0,
@@ -238,8 +274,8 @@ public final class BranchUseCases {
             ViewAddress at,
             String message,
             Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "create a tag", graph);
-        authorizer.checkBranch(principal, "create a tag", name);
+        Graph open = authorizer.graph(principal, Privilege.WRITE, "create a tag", graph);
+        authorizer.checkBranch(principal, Privilege.WRITE, "create a tag", open.entry(), name);
         var request = CreateBranch.of(name, principal.actor()).from(at);
         var _ =
                 idempotentExecutor
@@ -258,7 +294,7 @@ public final class BranchUseCases {
     /** The tags after the given one, ordered by name. */
     public List<Branch.Tag> tags(
             Principal principal, String graph, Optional<String> after, int limit) {
-        return authorizer.graph(principal, AccessLevel.READ, "list tags", graph).tags(after, limit);
+        return authorizer.graph(principal, Privilege.READ, "list tags", graph).tags(after, limit);
     }
 
     /**
@@ -268,8 +304,8 @@ public final class BranchUseCases {
      */
     public CommitTimestamp deleteTag(
             Principal principal, String graph, String name, Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "delete a tag", graph);
-        authorizer.checkBranch(principal, "delete a tag", name);
+        Graph open = authorizer.graph(principal, Privilege.ADMINISTER, "delete a tag", graph);
+        authorizer.checkBranch(principal, Privilege.ADMINISTER, "delete a tag", open.entry(), name);
         var deleted =
                 idempotentExecutor
                         .of(open.id())
@@ -311,7 +347,9 @@ public final class BranchUseCases {
             Principal principal, String graph, RevertTo revert, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, "revert", graph, revert.branch());
 
-        var request = request(principal, revert);
+        var request =
+                request(principal, revert)
+                        .inCommit(authorizer.schemaGuard(principal, open, revert.branch()));
         var reverted =
                 RequestOperation.runIfLarge(
                         engine.operations(),
@@ -330,7 +368,7 @@ public final class BranchUseCases {
 
     /** Previews a revert. Writes nothing. */
     public WriteResult previewRevertTo(Principal principal, String graph, RevertTo revert) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a revert", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "preview a revert", graph);
         return RowViews.previewed(
                 open,
                 revert.branch(),
@@ -398,7 +436,7 @@ public final class BranchUseCases {
     }
 
     public GraphChanges changes(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "watch a graph", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "watch a graph", graph);
         var heads = new LinkedHashMap<String, CommitTimestamp>();
         for (Branch branch : open.branches(Optional.empty(), WATCHED_MAX)) {
             heads.put(branch.name(), open.head(branch.name()));
@@ -419,7 +457,7 @@ public final class BranchUseCases {
         var ranges = new ArrayList<KeyRange>();
         ranges.add(engine.operations().changes());
         for (String graph : graphs) {
-            Graph open = authorizer.graph(principal, AccessLevel.READ, "watch a graph", graph);
+            Graph open = authorizer.graph(principal, Privilege.READ, "watch a graph", graph);
             ranges.add(open.changes());
             reviews.ifPresent(log -> ranges.add(log.changes(open.id())));
         }
@@ -428,7 +466,7 @@ public final class BranchUseCases {
 
     /** The newest commit of a branch. */
     public CommitTimestamp head(Principal principal, String graph, String branch) {
-        return authorizer.graph(principal, AccessLevel.READ, "read a branch", graph).head(branch);
+        return authorizer.graph(principal, Privilege.READ, "read a branch", graph).head(branch);
     }
 
     /** The commits before the given one, newest first. */
@@ -439,7 +477,7 @@ public final class BranchUseCases {
             Optional<CommitTimestamp> before,
             int limit) {
         return authorizer
-                .graph(principal, AccessLevel.READ, "read the history", graph)
+                .graph(principal, Privilege.READ, "read the history", graph)
                 .log(branch, before, limit);
     }
 
@@ -450,7 +488,7 @@ public final class BranchUseCases {
      */
     public <T> T asImport(
             Principal principal, String graph, String branch, Function<LongConsumer, T> work) {
-        Graph open = authorizer.change(principal, "load rows", graph, branch);
+        Graph open = authorizer.change(principal, Privilege.WRITE, "load rows", graph, branch);
         return RequestOperation.run(
                 engine.operations(),
                 principal.origin(),

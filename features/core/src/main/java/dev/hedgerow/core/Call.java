@@ -18,7 +18,8 @@ public interface Call {
     /**
      * Authenticates the caller of a long call again.
      *
-     * @throws HedgerowException UNAUTHENTICATED if the token was revoked or has expired meanwhile
+     * @throws HedgerowException UNAUTHENTICATED if the token was revoked or has expired meanwhile;
+     *     FORBIDDEN if the caller has lost a grant
      */
     Principal reauthenticate();
 

@@ -25,6 +25,7 @@ public final class Core {
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
     private final AccessTokens accessTokens;
+    private final SignIns signIns;
     private final GraphLocator locator;
     private final Staleness staleness;
     private final Actions actions;
@@ -47,16 +48,20 @@ public final class Core {
             Egress egress,
             Optional<Cluster> cluster,
             Quotas quotas,
-            Duration registryGrace) {
+            Duration registryGrace,
+            boolean auditsReads) {
         this.engine = engine;
         this.egress = egress;
         this.cluster = cluster;
         Store store = engine.store();
         Environment environment = engine.environment();
         var sizes = GraphSizes.of(engine, quotas.tenantBytes());
-        authorizer = new Authorizer(store, engine.graphs(), sizes, this::registered);
+        var audit = new AuditLog(store, auditsReads);
+        authorizer = new Authorizer(store, engine.graphs(), sizes, audit, this::registered);
         once = new IdempotentExecutor(store, environment);
-        accessTokens = new AccessTokens(store, engine.cells().link(), registryGrace, environment);
+        accessTokens =
+                new AccessTokens(store, engine.cells().link(), registryGrace, audit, environment);
+        signIns = new SignIns(engine.cells().link(), accessTokens);
         locator = new GraphLocator(engine, authorizer, once);
         staleness = new Staleness(store);
         actions = new Actions(engine, authorizer);
@@ -68,14 +73,16 @@ public final class Core {
                 branches.expiry(),
                 (principal, graph, branch) -> {
                     Actions.requireMain(BranchExpiry.KIND, branch);
-                    authorizer.checkAllBranches(principal, "expire branches");
                     return new BranchExpiry.Request(
                             authorizer
-                                    .entry(
+                                    .checkAllBranches(
                                             principal,
-                                            AccessLevel.ADMINISTER,
                                             "expire branches",
-                                            graph)
+                                            authorizer.entry(
+                                                    principal,
+                                                    Privilege.ADMINISTER,
+                                                    "expire branches",
+                                                    graph))
                                     .id()
                                     .value());
                 });
@@ -160,6 +167,14 @@ public final class Core {
     /** Finds the holders of access tokens. */
     public AccessTokens accessTokens() {
         return accessTokens;
+    }
+
+    public SignIns signIns() {
+        return signIns;
+    }
+
+    public AuditLog audit() {
+        return authorizer.audit();
     }
 
     public GraphLocator locator() {

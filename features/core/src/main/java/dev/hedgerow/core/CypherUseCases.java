@@ -78,7 +78,7 @@ public final class CypherUseCases {
     /** Runs a query. Changes need the right to write to the branch. */
     public QueryResponse query(Principal principal, String graph, Request request) {
         ViewAddress address = ViewAddress.parse(request.at());
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "query", graph);
         requireKept(request);
         var dependencies = new Dependencies(engine, databases.access(principal), open, address);
         WriteAccess access =
@@ -146,7 +146,7 @@ public final class CypherUseCases {
      */
     public RowSearch.RankedHits search(
             Principal principal, String graph, ViewAddress at, RowSearch.RankRequest request) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "search", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "search", graph);
         RowSearch.RankedHits hits =
                 HybridSearch.run(
                         queries, open, engine.past(open, at), request, principal.account());
@@ -159,7 +159,7 @@ public final class CypherUseCases {
      * @throws HedgerowException those of {@link Queries#awaitVectors}
      */
     public void awaitVectors(Principal principal, String graph, Request request) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "query", graph);
         Duration timeout = request.query().limits().timeout();
         var _ = queries.awaitVectors(open, ViewAddress.parse(request.at()), timeout, true);
         request.query()
@@ -240,7 +240,7 @@ public final class CypherUseCases {
     /** Finds problems in the text of a query, without running it. */
     public QueryCheck check(Principal principal, String graph, String at, String cypher) {
         ViewAddress address = ViewAddress.parse(at);
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "query", graph);
         return queries.check(open, engine.past(open, address), cypher, principal.account());
     }
 
@@ -250,7 +250,7 @@ public final class CypherUseCases {
     /** Prepares a query that sends its rows while it runs; empty for one that changes the graph. */
     public Optional<QueryRows> stream(Principal principal, String graph, Request request) {
         ViewAddress address = ViewAddress.parse(request.at());
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "query", graph);
         requireKept(request);
         var dependencies = new Dependencies(engine, databases.access(principal), open, address);
         Optional<QueryStream> planned =
@@ -275,7 +275,7 @@ public final class CypherUseCases {
 
     /** Statistics of the queries that this node has run on graphs that the caller may see. */
     public List<SlowQueryLog.SlowQuery> slow(Principal principal, SlowQueryLog.Order order) {
-        authorizer.check(principal, AccessLevel.READ, "list queries");
+        authorizer.check(principal, Privilege.READ, "list queries");
         return queries.slow().list(principal.tenant(), order).stream()
                 .filter(query -> authorizer.includes(principal, query.graph()))
                 .toList();

@@ -1,11 +1,13 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Router;
 import dev.hedgerow.core.CypherUseCases.Database;
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.graph.Branch;
@@ -19,7 +21,6 @@ import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -114,8 +115,7 @@ final class Databases {
         Router.Hop owner = fleet.router().owner(principal.tenant(), parsed.graph());
         if (owner.graph().isEmpty()
                 && parsed.graph().equals(HOME)
-                && principal.right().includes(AccessLevel.WRITE)
-                && principal.scope().isWhole()) {
+                && Authorizer.mayCreate(principal, HOME)) {
             var _ = Commands.create(access(principal), HOME, true);
             owner = fleet.router().owner(principal.tenant(), HOME);
         }
@@ -127,7 +127,7 @@ final class Databases {
         GraphId id =
                 owner.graph()
                         .filter(found ->
-                                principal.scope().includes(found, parsed.graph())
+                                Authorizer.allows(principal, Privilege.READ, found, parsed.graph())
                                         || (GraphId.matches(parsed.graph())
                                                 && exists(principal, parsed.graph())))
                         .orElseThrow(() -> authorizer.missing(principal, parsed.graph()));
@@ -152,7 +152,6 @@ final class Databases {
             return user;
         }
         return principal
-                .scope()
                 .onlyIds()
                 .filter(some -> some.size() == 1)
                 .flatMap(only ->
@@ -166,7 +165,7 @@ final class Databases {
     }
 
     private Graph open(Principal principal, String graph) {
-        return authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        return authorizer.graph(principal, Privilege.READ, "query", graph);
     }
 
     private Optional<Graph> find(Principal principal, String graph) {
@@ -207,7 +206,7 @@ final class Databases {
     }
 
     private int choose(Principal principal, String name) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        authorizer.checkCreate(principal, "create a graph", name);
         return fleet.directory().choose(principal.tenant(), name, Requirements.NONE);
     }
 
@@ -286,7 +285,7 @@ final class Databases {
         @Override
         public void checkRead(Reader reader, GraphId graph) {
             tokens.requireValid(reader, principal);
-            var _ = authorizer.graph(reader, principal, AccessLevel.READ, "query", graph.value());
+            var _ = authorizer.graph(reader, principal, Privilege.READ, "query", graph.value());
         }
 
         @Override
@@ -296,11 +295,15 @@ final class Databases {
 
         @Override
         public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
-            var _ =
-                    authorizer
-                            .change(principal, "change the schema", graph.value(), branch)
-                            .branch(branch);
-            if (addsRule && !principal.right().includes(AccessLevel.ADMINISTER)) {
+            Graph open =
+                    authorizer.change(
+                            principal,
+                            Privilege.SCHEMA,
+                            "change the schema",
+                            graph.value(),
+                            branch);
+            var _ = open.branch(branch);
+            if (addsRule && !Authorizer.allows(principal, Privilege.ADMINISTER, open.entry())) {
                 authorizer.checkStorage(principal);
             }
         }
@@ -312,7 +315,27 @@ final class Databases {
 
         @Override
         public String right() {
-            return principal.right().name().toLowerCase(Locale.ROOT);
+            return TokenUseCases.right(principal);
+        }
+
+        @Override
+        public boolean changeUser(SchemaRule.Command.ChangeUser command) {
+            return fleet.link()
+                    .call(
+                            Cell.CONTROL,
+                            SignIns.CHANGE_USER,
+                            new SignIns.UserCommand(principal, command));
+        }
+
+        @Override
+        public List<Dbms.User> users(Optional<String> after) {
+            return fleet
+                    .link()
+                    .call(Cell.CONTROL, SignIns.LIST_USERS, new SignIns.UserPage(principal, after))
+                    .users()
+                    .stream()
+                    .map(each -> new Dbms.User(each.name(), each.groups(), each.disabled()))
+                    .toList();
         }
 
         @Override

@@ -29,7 +29,7 @@ record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExecutor on
         request.wanted()
                 .cell()
                 .ifPresent(_ ->
-                        authorizer.checkOperator(principal, AccessLevel.WRITE, "choose a cell"));
+                        authorizer.checkOperator(principal, Privilege.CREATE, "choose a cell"));
         authorizer.checkStorage(principal);
         try (var change = engine.cells().catalog().begin()) {
             Function<Transaction, String> create =

@@ -49,30 +49,33 @@ public final class GraphLocator {
 
     /** The registry's row of a graph in any cell; fails with GRAPH_NOT_FOUND. */
     public Placement placement(Principal principal, String graph) {
-        authorizer.check(principal, AccessLevel.READ, "locate a graph");
+        authorizer.check(principal, Privilege.RUN, "locate a graph");
         return directory()
                 .resolve(principal.tenant(), graph)
                 .placement()
                 .filter(row ->
-                        row.state().isLive() && principal.scope().includes(row.graph(), row.name()))
+                        row.state().isLive()
+                                && Authorizer.allows(
+                                        principal, Privilege.RUN, row.graph(), row.name()))
                 .orElseThrow(() -> authorizer.missing(principal, graph));
     }
 
     /** The id of a graph in any cell. One of this cell needs no registry. */
     public GraphId id(Principal principal, String graph) {
         return local.find(principal.tenant(), graph)
-                .filter(id -> authorizer.includes(principal, id))
+                .filter(id -> authorizer.allows(principal, Privilege.RUN, id))
                 .orElseGet(() -> placement(principal, graph).graph());
     }
 
     /** Like {@link GraphUseCases#list}, for all cells. */
     public List<Placement> graphs(
             Principal principal, String pattern, Optional<String> after, int limit) {
-        authorizer.check(principal, AccessLevel.READ, "list graphs");
+        authorizer.check(principal, Privilege.READ, "list graphs");
         var matching = new GraphPattern(pattern);
-        Principal.Scope scope = principal.scope();
+
         Stream<Placement> found =
-                scope.onlyIds()
+                principal
+                        .onlyIds()
                         .map(ids ->
                                 directory().read(ids).stream()
                                         .filter(row ->
@@ -94,7 +97,8 @@ public final class GraphLocator {
                                         Math.min(limit, PAGE)));
         return found.filter(row ->
                         row.state() != Placement.State.RESERVED
-                                && scope.includes(row.graph(), row.name()))
+                                && Authorizer.allows(
+                                        principal, Privilege.READ, row.graph(), row.name()))
                 .limit(limit)
                 .toList();
     }

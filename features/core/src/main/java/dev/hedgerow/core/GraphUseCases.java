@@ -91,7 +91,7 @@ public final class GraphUseCases {
             String source,
             Requirements wanted,
             Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        authorizer.checkCreate(principal, "create a graph", name);
         var graph = new CreateGraph(principal.tenant(), name, schema, source, principal.actor());
         var request =
                 new GraphCreation.Request(
@@ -112,8 +112,8 @@ public final class GraphUseCases {
      * @param progress an exception from it ends the fork, and there is no new graph
      */
     public WriteResult fork(Principal principal, Fork fork, MergeRequest.Progress progress) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, "fork a graph");
-        Graph source = authorizer.graph(principal, AccessLevel.READ, "fork a graph", fork.graph());
+        authorizer.checkCreate(principal, "fork a graph", fork.name());
+        Graph source = authorizer.graph(principal, Privilege.READ, "fork a graph", fork.graph());
         Graph made =
                 RequestOperation.ofNewGraph(
                         engine.operations(),
@@ -150,7 +150,8 @@ public final class GraphUseCases {
 
     /** Authorizes a dump. The result writes it to a consumer of lines. */
     public Consumer<Consumer<byte[]>> dump(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "dump a graph", graph);
+        Graph open = authorizer.graph(principal, Privilege.ADMINISTER, "dump a graph", graph);
+        authorizer.audit().announce(principal, "dump a graph", open.entry().name(), "");
         Copies.recordDump(engine.store(), open.id(), principal.actor());
         return lines -> engine.graphs().dump(open, engine.parts().attachments(), lines);
     }
@@ -161,7 +162,7 @@ public final class GraphUseCases {
      */
     public Summary loadDump(
             Principal principal, String name, InputStream dump, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "load a dump");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
         return summary(
                 RequestOperation.ofNewGraph(
                         engine.operations(),
@@ -190,16 +191,15 @@ public final class GraphUseCases {
      */
     public List<CatalogEntry> list(
             Principal principal, String pattern, Optional<String> after, int limit) {
-        authorizer.check(principal, AccessLevel.READ, "list graphs");
+        authorizer.check(principal, Privilege.READ, "list graphs");
         var matching = new GraphPattern(pattern);
         return principal
-                .scope()
                 .onlyIds()
                 .map(ids -> named(principal, matching, ids, after.orElse(""), limit))
                 .orElseGet(() ->
                         matching.scan(engine.graphs(), principal.tenant(), after, limit)
                                 .filter(entry ->
-                                        principal.scope().includes(entry.id(), entry.name()))
+                                        Authorizer.allows(principal, Privilege.READ, entry))
                                 .limit(limit)
                                 .toList());
     }
@@ -214,7 +214,9 @@ public final class GraphUseCases {
         return ids.stream()
                 .flatMap(id -> engine.graphs().find(id).stream())
                 .filter(entry -> entry.tenant().equals(principal.tenant()))
-                .filter(entry -> pattern.matches(entry.name()))
+                .filter(entry ->
+                        pattern.matches(entry.name())
+                                && Authorizer.allows(principal, Privilege.READ, entry))
                 .filter(entry -> entry.name().compareTo(after) > 0)
                 .sorted(Comparator.comparing(CatalogEntry::name))
                 .limit(limit)
@@ -239,11 +241,13 @@ public final class GraphUseCases {
      */
     public Page<Summary> ordered(
             Principal principal, String pattern, Order order, int from, int limit) {
-        authorizer.check(principal, AccessLevel.READ, "list graphs");
+        authorizer.check(principal, Privilege.READ, "list graphs");
         var matching = new GraphPattern(pattern);
         List<RankedGraphs.Rank> all =
                 ranking.of(principal.tenant()).stream()
-                        .filter(rank -> principal.scope().includes(rank.id(), rank.name()))
+                        .filter(rank ->
+                                Authorizer.allows(
+                                        principal, Privilege.READ, rank.id(), rank.name()))
                         .filter(rank -> matching.matches(rank.name()))
                         .sorted(RankedGraphs.comparator(order))
                         .skip(from)
@@ -267,7 +271,7 @@ public final class GraphUseCases {
     }
 
     public Summary show(Principal principal, String graph) {
-        return summary(authorizer.entry(principal, AccessLevel.READ, "read a graph", graph));
+        return summary(authorizer.entry(principal, Privilege.READ, "read a graph", graph));
     }
 
     private Summary summary(Graph graph) {
@@ -321,12 +325,15 @@ public final class GraphUseCases {
      */
     public OperationId delete(Principal principal, String graph, Optional<String> key) {
         String what = "delete a graph";
-        authorizer.checkAllBranches(principal, what);
+        authorizer.check(principal, Privilege.ADMINISTER, what);
         BiFunction<Transaction, CatalogChanges.Change, String> delete =
                 (tx, change) -> {
-                    CatalogEntry entry =
-                            authorizer.graph(tx, principal, AccessLevel.ADMINISTER, what, graph);
-                    return deletion.delete(tx, change, entry, principal.origin()).value();
+                    CatalogEntry entry = authorizer.whole(tx, principal, what, graph);
+                    String id = deletion.delete(tx, change, entry, principal.origin()).value();
+                    authorizer
+                            .audit()
+                            .record(tx, principal, what, entry.name(), entry.id().value(), id);
+                    return id;
                 };
         return new OperationId(change(principal, key, "delete graph " + graph, delete));
     }
@@ -352,13 +359,21 @@ public final class GraphUseCases {
      */
     public Summary undelete(
             Principal principal, String graph, Optional<String> name, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "undelete a graph");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "undelete a graph");
         BiFunction<Transaction, CatalogChanges.Change, String> undelete =
                 (tx, change) -> {
                     CatalogEntry entry =
-                            deletion.require(
-                                    tx.snapshot(), principal.tenant(), principal::sees, graph);
+                            deletion.require(tx.snapshot(), principal.tenant(), _ -> true, graph);
                     deletion.undelete(tx, change, entry, name.orElse(entry.name()));
+                    authorizer
+                            .audit()
+                            .record(
+                                    tx,
+                                    principal,
+                                    "undelete a graph",
+                                    name.orElse(entry.name()),
+                                    entry.id().value(),
+                                    "");
                     return entry.id().value();
                 };
         String act = "undelete graph %s\n%s".formatted(graph, name);
@@ -370,7 +385,7 @@ public final class GraphUseCases {
      * that fails leaves nothing. This needs only the right to create graphs.
      */
     public void discard(Principal principal, Summary created) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, "create a graph");
+        authorizer.checkCreate(principal, "create a graph", created.entry().name());
         GraphId id = created.entry().id();
         var _ =
                 change(
@@ -392,24 +407,28 @@ public final class GraphUseCases {
      * needs the right to administer, because another graph can then take the name.
      */
     public Summary rename(Principal principal, String graph, String name, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, "rename a graph");
+        authorizer.checkName(principal, "rename a graph", name);
         BiFunction<Transaction, CatalogChanges.Change, String> rename =
                 (tx, change) -> {
-                    GraphId id =
-                            authorizer
-                                    .graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.WRITE,
-                                            "rename a graph",
-                                            graph)
-                                    .id();
+                    CatalogEntry entry =
+                            authorizer.graph(
+                                    tx, principal, Privilege.WRITE, "rename a graph", graph);
+                    GraphId id = entry.id();
+                    authorizer.checkName(principal, "rename a graph", entry.name());
                     if (engine.graphs().open(id).hasProtectedBranch(tx)) {
-                        authorizer.check(
-                                principal,
-                                AccessLevel.ADMINISTER,
-                                "rename a graph with a protected branch");
+                        var _ =
+                                authorizer.checkAllBranches(
+                                        principal, "rename a graph with a protected branch", entry);
                     }
+                    authorizer
+                            .audit()
+                            .record(
+                                    tx,
+                                    principal,
+                                    "rename a graph",
+                                    entry.name(),
+                                    id.value(),
+                                    name);
                     CatalogEntry renamed = engine.graphs().rename(tx, id, name);
                     change.record(tx, GraphDeletion.intent(renamed, name, Placement.State.ACTIVE));
                     return id.value();
@@ -420,7 +439,7 @@ public final class GraphUseCases {
 
     /** The graph's catalog entry. */
     public CatalogEntry entry(Principal principal, String graph) {
-        return authorizer.entry(principal, AccessLevel.READ, "read a graph", graph);
+        return authorizer.entry(principal, Privilege.READ, "read a graph", graph);
     }
 
     /** Parses a commit id of a request. */

@@ -67,13 +67,14 @@ public final class OpenTransactions {
 
     private List<RunningQuery> here(Question question) {
         Principal principal = question.principal();
-        authorizer.check(principal, AccessLevel.READ, "list queries");
+        authorizer.check(principal, Privilege.READ, "list queries");
         List<RunningQuery> found =
                 running.list(principal.tenant()).stream()
                         .filter(each -> question.cancelled().map(each.id()::equals).orElse(true))
                         .filter(each ->
                                 each.owner().equals(principal.account())
-                                        || principal.right().includes(AccessLevel.ADMINISTER))
+                                        || authorizer.allows(
+                                                principal, Privilege.ADMINISTER, each.graph()))
                         .filter(each -> authorizer.includes(principal, each.graph()))
                         .toList();
         if (question.cancelled().isPresent()) {

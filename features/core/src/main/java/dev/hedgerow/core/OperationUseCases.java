@@ -55,7 +55,7 @@ public final class OperationUseCases {
     /** The operations that the caller can access, newest first. */
     public dev.hedgerow.api.Operation.Page list(
             Principal principal, Selection selection, Page.Request page) {
-        authorizer.check(principal, AccessLevel.READ, "list operations");
+        authorizer.check(principal, Privilege.READ, "list operations");
         return seen(
                 principal,
                 operations.list(
@@ -65,7 +65,7 @@ public final class OperationUseCases {
     /** The operations on a target that the caller can access, newest first. */
     public dev.hedgerow.api.Operation.Page history(
             Principal principal, Target target, Selection selection, Page.Request page) {
-        authorizer.check(principal, AccessLevel.READ, "list operations");
+        authorizer.check(principal, Privilege.READ, "list operations");
         return seen(
                 principal,
                 operations.history(target, selection, each -> isFor(principal, each), page));
@@ -112,7 +112,7 @@ public final class OperationUseCases {
     }
 
     public dev.hedgerow.api.Operation show(Principal principal, OperationId id) {
-        authorizer.check(principal, AccessLevel.READ, "read an operation");
+        authorizer.check(principal, Privilege.READ, "read an operation");
         return seen(principal, require(principal, id));
     }
 
@@ -138,21 +138,24 @@ public final class OperationUseCases {
         if (!tenant.equals(principal.tenant())) {
             return false;
         }
-        List<GraphId> graphs =
-                operation.targets().stream()
-                        .filter(target -> Set.of("graph", Queries.VECTORS).contains(target.kind()))
-                        .map(target -> new GraphId(target.id()))
-                        .toList();
-        return principal.scope().graphs().isEmpty()
+        List<GraphId> graphs = graphs(operation);
+        return Authorizer.readsAll(principal)
                 || (!graphs.isEmpty()
                         && graphs.stream()
                                 .allMatch(graphId -> authorizer.includes(principal, graphId)));
     }
 
+    private static List<GraphId> graphs(Operation operation) {
+        return operation.targets().stream()
+                .filter(target -> Set.of("graph", Queries.VECTORS).contains(target.kind()))
+                .map(target -> new GraphId(target.id()))
+                .toList();
+    }
+
     /** Cancels an operation. This needs the same right as starting it. */
     public dev.hedgerow.api.Operation cancel(
             Principal principal, OperationId id, Optional<String> key) {
-        authorizer.check(principal, AccessLevel.WRITE, CANCEL);
+
         Operation operation = require(principal, id);
         checkStart(principal, CANCEL, operation);
         if (operation.kind().equals(Erase.KIND) && !operation.state().ended()) {
@@ -174,7 +177,7 @@ public final class OperationUseCases {
      */
     public dev.hedgerow.api.Operation retry(
             Principal principal, OperationId id, Optional<String> key) {
-        authorizer.check(principal, AccessLevel.WRITE, RETRY);
+
         checkStart(principal, RETRY, require(principal, id));
         var origin = principal.origin();
         String made =
@@ -203,40 +206,73 @@ public final class OperationUseCases {
                 operation.targets().stream()
                         .flatMap(each -> RequestOperation.branchOf(each).stream())
                         .findFirst();
+        List<GraphId> graphs = graphs(operation);
         if (rule.isPresent()) {
-            var _ = authorizer.change(principal, action, rule.get().graph(), rule.get().branch());
+            var _ =
+                    authorizer.change(
+                            principal,
+                            Privilege.SCHEMA,
+                            action,
+                            rule.get().graph(),
+                            rule.get().branch());
         } else if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
-            authorizer.checkAllBranches(principal, action);
+            var _ = authorizer.whole(principal, action, schema.orElseThrow().graph());
         } else if (schema.isPresent()) {
             var _ =
                     authorizer.change(
-                            principal, action, schema.get().graph(), schema.get().branch());
+                            principal,
+                            Privilege.SCHEMA,
+                            action,
+                            schema.get().graph(),
+                            schema.get().branch());
         } else if (branch.isPresent()) {
+            String graph = branch.get().getKey();
             var _ =
-                    authorizer.publish(
-                            principal, action, branch.get().getKey(), branch.get().getValue());
-        } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())) {
-            authorizer.checkBranch(principal, action, Branch.MAIN);
+                    operation.kind().equals("promote")
+                            ? authorizer.publish(principal, action, graph, branch.get().getValue())
+                            : authorizer.change(
+                                    principal,
+                                    Privilege.WRITE,
+                                    action,
+                                    graph,
+                                    branch.get().getValue());
+        } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())
+                && !graphs.isEmpty()) {
+            graphs.forEach(id ->
+                    authorizer.checkBranch(
+                            principal,
+                            Privilege.WRITE,
+                            action,
+                            authorizer.lastEntry(id),
+                            Branch.MAIN));
         } else if (List.of(ApplySchemaToGraphs.KIND, RequestOperation.FORK)
                 .contains(operation.kind())) {
-            authorizer.checkTenant(principal, AccessLevel.WRITE, action);
-        } else if (ofAllBranches.contains(operation.kind())) {
-            authorizer.checkAllBranches(principal, action);
+            authorizer.checkTenant(
+                    principal,
+                    operation.kind().equals(RequestOperation.FORK)
+                            ? Privilege.CREATE
+                            : Privilege.SCHEMA,
+                    action);
+        } else if (ofAllBranches.contains(operation.kind())
+                && !graphs.isEmpty()
+                && !Authorizer.allowsInTenant(principal, Privilege.ADMINISTER)) {
+            graphs.forEach(
+                    id -> authorizer.checkAllBranches(principal, action, authorizer.lastEntry(id)));
         } else {
-            authorizer.checkTenant(principal, AccessLevel.ADMINISTER, action);
+            authorizer.checkTenant(principal, Privilege.ADMINISTER, action);
         }
     }
 
     /** The operation's events after the given number. */
     public List<Event> events(Principal principal, OperationId id, long after, int limit) {
-        authorizer.check(principal, AccessLevel.READ, "watch an operation");
+        authorizer.check(principal, Privilege.READ, "watch an operation");
         var _ = require(principal, id);
         return operations.events(id, after, limit);
     }
 
     /** Signals each change of the operation. The caller closes the watch. */
     public Store.Watch watch(Principal principal, OperationId id) {
-        authorizer.check(principal, AccessLevel.READ, "watch an operation");
+        authorizer.check(principal, Privilege.READ, "watch an operation");
         var _ = require(principal, id);
         return operations.watch(id);
     }

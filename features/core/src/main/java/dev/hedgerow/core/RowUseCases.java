@@ -240,7 +240,7 @@ public final class RowUseCases {
             List<Object> key,
             ViewAddress at,
             boolean safe) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read rows", graph);
         var entity = new EntityKey.NodeKey(type, key);
         try (GraphView view = released(open, at)) {
             Node node =
@@ -276,7 +276,7 @@ public final class RowUseCases {
      */
     public List<History.Change> captioned(
             Principal principal, String graph, List<Change> changes, List<CommitTimestamp> views) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read rows", graph);
         var opened = new ArrayList<GraphView>();
         try {
             if (changes.stream().anyMatch(Change.OfEdge.class::isInstance)) {
@@ -324,7 +324,7 @@ public final class RowUseCases {
             EntityKey.NodeKey node,
             PageRequest page) {
         Optional<CommitTimestamp> before = page.after().map(GraphUseCases::commit);
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read the history", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read the history", graph);
         List<Commit.NodeChange> changes =
                 engine.charged(
                         principal.account(),
@@ -358,7 +358,7 @@ public final class RowUseCases {
     /** Finds rows by the values of their properties, page by page. */
     public RowSearch.Found find(
             Principal principal, String graph, RowSearch.FindRequest requested) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read rows", graph);
         try (GraphView view = released(open, requested.at())) {
             return engine.charged(
                     principal.account(),
@@ -380,7 +380,7 @@ public final class RowUseCases {
      * @param released whether a branch stands for its release; otherwise for its head
      */
     public Pinned pin(Principal principal, String graph, ViewAddress at, boolean released) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read rows", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read rows", graph);
         try (GraphView view = released ? released(open, at) : open.view(at)) {
             return new Pinned(view.commit(), view.address());
         }
@@ -388,7 +388,7 @@ public final class RowUseCases {
 
     /** Writes every row of a commit. */
     public void export(Principal principal, String graph, Pinned at, RowWriter writer) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "export rows", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "export rows", graph);
         try (GraphView view = open.view(at.address(), at.commit())) {
             var _ = view.export(writer);
         }
@@ -405,7 +405,7 @@ public final class RowUseCases {
             CommitTimestamp after,
             int limit,
             Duration patience) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read the feed", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read the feed", graph);
         try (var now = engine.store().snapshot()) {
             LostCommits.requireKept(now, after);
             if (after.isAfter(now.stamp())) {
@@ -435,7 +435,7 @@ public final class RowUseCases {
             ViewAddress from,
             ViewAddress to,
             Difference.Selection selection) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "compare", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "compare", graph);
         Difference found =
                 engine.charged(principal.account(), () -> open.diff(from, to, selection));
         return new History.Diff(
@@ -452,7 +452,7 @@ public final class RowUseCases {
     /** The changes of one commit; empty if the branch does not have the commit. */
     public List<Change> changes(
             Principal principal, String graph, String branch, CommitTimestamp commit) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read the feed", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read the feed", graph);
         List<Commit> commits =
                 open.log(branch, Optional.of(new CommitTimestamp(commit.value() + 1)), 2);
         if (commits.size() < 2 || !commits.getFirst().id().equals(commit)) {

@@ -136,7 +136,7 @@ public final class SchemaUseCases {
     public record StartedMigration(PlannedMigration planned, Optional<OperationId> operation) {}
 
     public SchemaAt show(Principal principal, String graph, ViewAddress at, boolean counts) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a schema", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read a schema", graph);
         try (GraphView view = open.view(at)) {
             return new SchemaAt(
                     open,
@@ -168,7 +168,7 @@ public final class SchemaUseCases {
     /** The search for obstacles takes its turns with queries. */
     private PlannedMigration plan(
             Principal principal, String graph, SchemaRequest requested, long rowsMax) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "plan a schema", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "plan a schema", graph);
         return engine.queries()
                 .admit(
                         principal.account(),
@@ -281,8 +281,7 @@ public final class SchemaUseCases {
      */
     public OperationId applyToGraphs(
             Principal principal, String pattern, String text, String file, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.WRITE, CHANGE_MANY);
-        authorizer.checkBranch(principal, CHANGE_MANY, Branch.MAIN);
+        authorizer.checkTenant(principal, Privilege.SCHEMA, CHANGE_MANY);
         var _ = Schemas.parse(file, text);
         String tenant = principal.tenant();
         if (GraphLocator.matching(engine.cells().directory(), tenant, pattern)
@@ -293,7 +292,10 @@ public final class SchemaUseCases {
         }
         var request =
                 new ApplySchemaToGraphs.Request(
-                        tenant, pattern, text, principal.right().includes(AccessLevel.ADMINISTER));
+                        tenant,
+                        pattern,
+                        text,
+                        Authorizer.allowsInTenant(principal, Privilege.ADMINISTER));
         var origin = Origin.of(principal.actor(), tenant);
         return new OperationId(
                 idempotentExecutor
@@ -316,12 +318,25 @@ public final class SchemaUseCases {
      *     impossible, with every reason; PRECONDITION_FAILED if the branch follows another version
      */
     public StartedMigration apply(Principal principal, String graph, SchemaRequest requested) {
-        Graph open = authorizer.change(principal, "change the schema", graph, requested.branch());
+        Graph open =
+                authorizer.change(
+                        principal,
+                        Privilege.SCHEMA,
+                        "change the schema",
+                        graph,
+                        requested.branch());
         // a plan can be made for a tag, but its operation would fail
         var _ = open.branch(requested.branch());
         if (requested.allowDataLoss()) {
-            authorizer.checkAllBranches(principal, "erase dropped values");
-        } else if (!principal.right().includes(AccessLevel.ADMINISTER)) {
+            var _ = authorizer.checkAllBranches(principal, "erase dropped values", open.entry());
+            authorizer
+                    .audit()
+                    .announce(
+                            principal,
+                            "erase dropped values",
+                            open.entry().name(),
+                            requested.branch());
+        } else if (!Authorizer.allows(principal, Privilege.ADMINISTER, open.entry())) {
             // conversions and indexes write rows; an administrator can make room with a change
             authorizer.checkStorage(principal);
         }

@@ -70,7 +70,7 @@ public final class StorageUseCases {
 
     /** Measures a graph. The sizes of a large one can be some minutes old. */
     public Storage show(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a graph", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read a graph", graph);
         Store store = engine.store();
         Store.Scope scope = store.transact(tx -> scope(tx, open));
         Store.Usage usage = sizes.usage(open.id());
@@ -100,9 +100,7 @@ public final class StorageUseCases {
      */
     public Storage retain(
             Principal principal, String graph, Optional<Duration> retention, Optional<String> key) {
-        Graph open =
-                authorizer.graph(principal, AccessLevel.ADMINISTER, "change a retention", graph);
-        authorizer.checkAllBranches(principal, "change a retention");
+        Graph open = authorizer.whole(principal, "change a retention", graph);
         var _ =
                 idempotentExecutor
                         .of(open.id())
@@ -123,7 +121,7 @@ public final class StorageUseCases {
     /** Those of the commits whose state is older than the retention, and not protected. */
     public Set<CommitTimestamp> unreadable(
             Principal principal, String graph, List<Commit> commits) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read the history", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read the history", graph);
         CommitTimestamp horizon = engine.store().transact(tx -> scope(tx, open)).horizon();
         return commits.stream()
                 .map(Commit::id)
@@ -144,22 +142,14 @@ public final class StorageUseCases {
 
     /** Starts to remove what the retention of a graph does not keep. */
     public OperationId compact(Principal principal, String graph, Optional<String> key) {
-        authorizer.checkAllBranches(principal, "compact a graph");
+
         return start(
                 principal,
                 "compact a graph",
                 key,
                 "compact " + graph,
                 (tx, origin) -> {
-                    GraphId id =
-                            authorizer
-                                    .graph(
-                                            tx,
-                                            principal,
-                                            AccessLevel.ADMINISTER,
-                                            "compact a graph",
-                                            graph)
-                                    .id();
+                    GraphId id = authorizer.whole(tx, principal, "compact a graph", graph).id();
                     return engine.operations()
                             .enqueue(
                                     tx,
@@ -173,20 +163,21 @@ public final class StorageUseCases {
     public OperationId erase(
             Principal principal, String graph, EntityKey.NodeKey node, Optional<String> key) {
         // wakes it
-        var _ = authorizer.graph(principal, AccessLevel.ADMINISTER, "erase a node", graph);
+        var _ = authorizer.graph(principal, Privilege.ADMINISTER, "erase a node", graph);
         return start(
                 principal,
                 "erase a node",
                 key,
                 "erase %s\n%s".formatted(graph, node),
                 (tx, origin) -> {
-                    CatalogEntry entry =
-                            authorizer.graph(
-                                    tx, principal, AccessLevel.ADMINISTER, "erase a node", graph);
-
-                    authorizer.checkAllBranches(principal, "erase a node");
+                    CatalogEntry entry = authorizer.whole(tx, principal, "erase a node", graph);
                     String id = new Ids(engine.environment()).body();
-                    return engine.erase().start(tx, entry, node, id, origin);
+                    return audited(
+                            tx,
+                            principal,
+                            "erase a node",
+                            entry,
+                            engine.erase().start(tx, entry, node, id, origin));
                 });
     }
 
@@ -196,7 +187,7 @@ public final class StorageUseCases {
      * @param graph a name means a deleted graph only if no graph has it now
      */
     public OperationId purge(Principal principal, String graph, Optional<String> key) {
-        authorizer.checkAllBranches(principal, "purge a graph");
+
         try (var change = engine.cells().catalog().begin()) {
             return start(
                     principal,
@@ -210,20 +201,42 @@ public final class StorageUseCases {
                                         : deletion.find(
                                                 tx.snapshot(),
                                                 principal.tenant(),
-                                                principal::sees,
+                                                each ->
+                                                        Authorizer.allows(
+                                                                principal,
+                                                                Privilege.ADMINISTER,
+                                                                each),
                                                 graph);
                         CatalogEntry entry =
                                 deleted.orElseGet(() ->
                                         authorizer.graph(
                                                 tx,
                                                 principal,
-                                                AccessLevel.ADMINISTER,
+                                                Privilege.ADMINISTER,
                                                 "purge a graph",
                                                 graph));
 
-                        return deletion.purge(tx, change, entry, origin);
+                        var _ = authorizer.checkAllBranches(principal, "purge a graph", entry);
+                        return audited(
+                                tx,
+                                principal,
+                                "purge a graph",
+                                entry,
+                                deletion.purge(tx, change, entry, origin));
                     });
         }
+    }
+
+    private OperationId audited(
+            Transaction tx,
+            Principal principal,
+            String what,
+            CatalogEntry graph,
+            OperationId operation) {
+        authorizer
+                .audit()
+                .record(tx, principal, what, graph.name(), graph.id().value(), operation.value());
+        return operation;
     }
 
     private OperationId start(
@@ -232,7 +245,7 @@ public final class StorageUseCases {
             Optional<String> key,
             String act,
             BiFunction<Transaction, Origin, OperationId> enqueue) {
-        authorizer.check(principal, AccessLevel.ADMINISTER, what);
+        authorizer.check(principal, Privilege.ADMINISTER, what);
         var origin = principal.origin();
         return new OperationId(
                 idempotentExecutor
@@ -242,9 +255,12 @@ public final class StorageUseCases {
 
     /** The caller's deleted graphs after the one with the given id, ordered by id. */
     public List<Deleted> deleted(Principal principal, Optional<String> after, int limit) {
-        authorizer.check(principal, AccessLevel.ADMINISTER, "list deleted graphs");
+        authorizer.check(principal, Privilege.ADMINISTER, "list deleted graphs");
         try (var now = engine.store().snapshot()) {
-            return deletion.list(now, principal.tenant(), principal::sees)
+            return deletion.list(
+                            now,
+                            principal.tenant(),
+                            each -> Authorizer.allows(principal, Privilege.ADMINISTER, each))
                     .filter(each -> each.entry().id().value().compareTo(after.orElse("")) > 0)
                     .limit(limit)
                     .map(each ->
@@ -267,7 +283,7 @@ public final class StorageUseCases {
      */
     public Backup backup(
             Principal principal, String folder, Consumer<Path> checkPlace, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "back up the node");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "back up the node");
         String act = "backup " + folder;
         Optional<String> earlier = idempotentExecutor.previousResult(principal, key, act);
         if (earlier.isPresent()) {

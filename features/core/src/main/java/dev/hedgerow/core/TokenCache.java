@@ -27,9 +27,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The rows of tokens, which only the control cell stores. A node of another cell keeps those that
- * it has used, and follows the log of revocations. If it cannot do so for the grace period, it
- * refuses them. That bounds the time of a revocation.
+ * The rows of tokens, users and policies, which only the control cell stores. A node of another
+ * cell keeps those that it has used, and follows the log of revocations. If it cannot do so for the
+ * grace period, it refuses them. That bounds the time of a revocation.
  */
 final class TokenCache {
     /** The longest grace period. The log is kept twice as long. */
@@ -107,8 +107,14 @@ final class TokenCache {
         try (var now = store.snapshot()) {
             return new Row(
                     now.get(Key.of(SERVICE, key))
-                            .filter(_ -> List.of("access", "token").contains(key.string(0)))
-                            .map(Reader.Entry::value),
+                            .filter(_ ->
+                                    List.of("access", "user", "policy", "policy-rules")
+                                            .contains(key.string(0)))
+                            .map(Reader.Entry::value)
+                            // caches must know that a tenant has no policy
+                            .or(() ->
+                                    Optional.of(Tuple.of().encode())
+                                            .filter(_ -> key.string(0).equals("policy"))),
                     now.stamp());
         }
     }
@@ -133,6 +139,12 @@ final class TokenCache {
     /** Deletes a row, and logs that for the caches. */
     public static void revoke(Transaction tx, Key key) {
         tx.delete(key);
+        log(tx, key.tuple());
+    }
+
+    /** Writes a row, and logs that for the caches. */
+    static void replace(Transaction tx, Key key, Tuple value) {
+        tx.put(key, value);
         log(tx, key.tuple());
     }
 

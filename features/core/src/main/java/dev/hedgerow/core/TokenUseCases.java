@@ -2,8 +2,7 @@ package dev.hedgerow.core;
 
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.Tenant;
-import dev.hedgerow.core.AccessTokens.AccessToken;
-import dev.hedgerow.core.Principal.Scope;
+import dev.hedgerow.core.AccessToken.Scope;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphPattern;
 import dev.hedgerow.kernel.Failure;
@@ -17,6 +16,7 @@ import dev.hedgerow.store.Tuple;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -31,6 +31,7 @@ public final class TokenUseCases {
     /** The maximum validity that a request can specify. A token without a limit never expires. */
     public static final Duration VALID_MAX = Duration.ofDays(3650);
 
+    private static final Duration OWNED_VALID_MAX = Duration.ofDays(366);
     private static final int NAME_MAX = 128;
     private static final int TENANTS_MAX = 100_000;
     private static final Subspace SERVICE = new Subspace(20, "service");
@@ -68,6 +69,7 @@ public final class TokenUseCases {
      * @param branches the prefix of the branches that it can write to; all if absent, none for an
      *     empty text
      * @param queries the stored queries to which it is limited
+     * @param isOwnerless whether the token of a user is to be independent of that user
      */
     public record TokenRequest(
             String actor,
@@ -75,7 +77,8 @@ public final class TokenUseCases {
             Optional<List<String>> graphs,
             Optional<String> branches,
             Optional<List<String>> queries,
-            Optional<Duration> valid) {
+            Optional<Duration> valid,
+            boolean isOwnerless) {
         public TokenRequest {
             graphs = graphs.map(List::copyOf);
             queries = queries.map(List::copyOf);
@@ -84,8 +87,21 @@ public final class TokenUseCases {
 
     /** Creates a token. A repeated request with the same key gets the result without the secret. */
     public Token create(Principal principal, TokenRequest requested, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "create tokens");
-        AccessToken token = token(principal, requested);
+        Optional<AccessToken.Owner> owner =
+                person(principal)
+                        .filter(_ -> !requested.isOwnerless())
+                        .map(id ->
+                                new AccessToken.Owner(
+                                        Principal.Kind.DELEGATE, id, principal.actor(), List.of()));
+        if (owner.isEmpty()) {
+            authorizer.checkTenant(principal, Privilege.ADMINISTER, "create tokens");
+        } else if (requested.valid().filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0).isEmpty()
+                || requested.right() == AccessLevel.ADMINISTER) {
+            throw invalid(
+                    "The token of a user reads or writes, and is valid for at most %d days: give that time"
+                            .formatted(OWNED_VALID_MAX.toDays()));
+        }
+        AccessToken token = token(principal, requested, owner);
         String secret = tokens.newSecret();
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor.execute(
@@ -93,7 +109,29 @@ public final class TokenUseCases {
                         key,
                         "create token " + requested,
                         tx -> {
+                            if (owner.isPresent()) {
+                                // the user can have been disabled since
+                                tokens.requireValid(tx, principal);
+                            } else if (Users.isTaken(
+                                    tx, principal.tenant(), Principal.person(token.name()))) {
+                                throw HedgerowException.of(
+                                        Failure.ALREADY_EXISTS,
+                                        "The name '%s' is that of a user: choose another one for the token"
+                                                .formatted(token.name()));
+                            }
                             tokens.put(tx, secret, token);
+                            authorizer
+                                    .audit()
+                                    .record(
+                                            tx,
+                                            principal,
+                                            "create a token",
+                                            "",
+                                            token.id(),
+                                            "%s, to %s"
+                                                    .formatted(
+                                                            token.name(),
+                                                            ResponseFormats.word(token.right())));
                             return token.id();
                         });
         if (idempotentResult.replayed()) {
@@ -103,16 +141,78 @@ public final class TokenUseCases {
         }
         LOG.log(
                 Level.INFO,
-                "token {0} for {1} created by {2}: {3}, {4}",
+                "token {0} for {1} created by {2}: {3}",
                 token.id(),
                 token.actor(),
                 principal.actor(),
-                token.right(),
-                token.scope());
+                token.right());
         return shown(token, Optional.of(secret));
     }
 
-    private AccessToken token(Principal principal, TokenRequest requested) {
+    /** The id of the user who calls in person. */
+    private static Optional<String> person(Principal principal) {
+        return principal.credential().user().filter(_ -> principal.kind() == Principal.Kind.PERSON);
+    }
+
+    /** The same for one who manages only own tokens; empty for an administrator. */
+    private Optional<String> limitedTo(Principal principal, String what) {
+        Optional<String> user =
+                person(principal)
+                        .filter(_ -> !Authorizer.allowsInTenant(principal, Privilege.ADMINISTER));
+        if (user.isEmpty()) {
+            authorizer.checkTenant(principal, Privilege.ADMINISTER, what);
+        }
+        return user;
+    }
+
+    /** The highest right that the caller has anywhere. */
+    static String right(Principal principal) {
+        AccessLevel most =
+                principal.grants().stream()
+                        .map(Grant::level)
+                        .max(Comparator.naturalOrder())
+                        .orElse(AccessLevel.READ);
+        return ResponseFormats.word(
+                principal
+                        .ceiling()
+                        .map(Grant::level)
+                        .filter(own -> own.compareTo(most) < 0)
+                        .orElse(most));
+    }
+
+    /** The caller and its permissions. */
+    public Token.Self self(Principal principal) {
+        Scope scope = tokens.of(principal).map(AccessToken::scope).orElse(Scope.TENANT);
+        boolean isOfUser = principal.credential().user().isPresent();
+        return new Token.Self(
+                principal.actor(),
+                principal.tenant(),
+                right(principal),
+                scope.graphs().map(_ -> names(scope)),
+                scope.branches()
+                        .or(() ->
+                                Optional.of(Authorizer.branchPrefix(principal, _ -> true))
+                                        .filter(prefix -> !prefix.isEmpty())),
+                scope.queries().map(List::copyOf),
+                Optional.of(Principal.person(principal.actor())).filter(_ -> isOfUser),
+                Optional.of(
+                                principal.grants().stream()
+                                        .map(each ->
+                                                new Token.Grant(
+                                                        each.rule(),
+                                                        each.privileges().stream()
+                                                                .sorted()
+                                                                .map(ResponseFormats::word)
+                                                                .toList(),
+                                                        each.graphs(),
+                                                        each.branches(),
+                                                        each.queries().stream().sorted().toList()))
+                                        .toList())
+                        .filter(_ -> isOfUser));
+    }
+
+    private AccessToken token(
+            Principal principal, TokenRequest requested, Optional<AccessToken.Owner> owner) {
         String actor = requested.actor();
         boolean visible = actor.chars().allMatch(c -> c >= ' ' && c != 0x7f);
         if (actor.isBlank() || actor.length() > NAME_MAX || !visible) {
@@ -130,15 +230,18 @@ public final class TokenUseCases {
                                     .formatted(VALID_MAX.toDays()));
                 });
         Instant now = engine.environment().clock().instant();
+        String id = tokens.newId();
         return new AccessToken(
-                tokens.newId(),
+                id,
                 actor,
                 principal.tenant(),
                 requested.right(),
                 scope(principal, requested),
                 principal.actor(),
                 now,
-                requested.valid().map(now::plus));
+                requested.valid().map(now::plus),
+                id,
+                owner);
     }
 
     private Scope scope(Principal principal, TokenRequest requested) {
@@ -178,15 +281,20 @@ public final class TokenUseCases {
 
     /** The tenant's tokens after the id, oldest first. */
     public List<Token> list(Principal principal, Optional<String> after, int limit) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "list tokens");
-        return tokens.list(principal.tenant(), after, limit).stream()
+        return limitedTo(principal, "list tokens")
+                .map(user ->
+                        engine.store().transact(tx -> tokens.owned(tx, principal.tenant(), user)))
+                .orElseGet(() -> tokens.list(principal.tenant(), after, limit))
+                .stream()
+                .filter(token -> token.id().compareTo(after.orElse("")) > 0)
+                .limit(limit)
                 .map(token -> shown(token, Optional.empty()))
                 .toList();
     }
 
     /** Revokes the token. The next request with it is refused. */
     public Token.Revoked revoke(Principal principal, String id, Optional<String> key) {
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "revoke tokens");
+        Optional<String> user = limitedTo(principal, "revoke tokens");
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor.execute(
                         principal,
@@ -194,7 +302,14 @@ public final class TokenUseCases {
                         "revoke token " + id,
                         tx -> {
                             AccessToken token = require(tx, principal, id);
+                            if (user.isPresent()
+                                    && !user.equals(token.owner().map(AccessToken.Owner::id))) {
+                                throw missing(id);
+                            }
                             tokens.remove(tx, token);
+                            authorizer
+                                    .audit()
+                                    .record(tx, principal, "revoke a token", "", id, token.name());
                             return token.actor();
                         });
         LOG.log(
@@ -229,14 +344,14 @@ public final class TokenUseCases {
     }
 
     /** The patterns of a scope and the names of its graphs. Deleted ones have none. */
-    public List<String> names(Scope scope) {
+    private List<String> names(Scope scope) {
         List<String> named = scope.graphs().map(fleet.directory()::names).orElse(List.of());
         return Stream.concat(scope.patterns().stream(), named.stream()).sorted().toList();
     }
 
     /** Creates a tenant with a token that administers it. */
     public Tenant createTenant(Principal principal, String name, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "create tenants");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "create tenants");
         if (!name.matches("[a-z][a-z0-9._-]{0,62}")) {
             throw invalid(
                     "The name of a tenant has 1 to 63 of a-z, 0-9, '.', '_' and '-', beginning with a letter");
@@ -267,22 +382,19 @@ public final class TokenUseCases {
 
     /** Gives a tenant a further administrator, for example after it has lost its token. */
     public Tenant admitToTenant(Principal principal, String name, Optional<String> key) {
-        authorizer.checkOperator(
-                principal, AccessLevel.ADMINISTER, "create tokens of other tenants");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "create tokens of other tenants");
         return withAdministrator(
-                principal,
-                name,
-                key,
-                "admit to tenant ",
-                tx -> {
-                    if (!name.equals(AccessTokens.TENANT)
-                            && tx.get(SERVICE.key("tenant", name)).isEmpty()) {
-                        throw HedgerowException.of(
-                                Failure.NOT_FOUND,
-                                "There is no tenant '%s'; 'hedgerow tenant list' lists them"
-                                        .formatted(name));
-                    }
-                });
+                principal, name, key, "admit to tenant ", tx -> requireTenant(tx, name));
+    }
+
+    public static void requireTenant(Reader reader, String name) {
+        if (!name.equals(AccessTokens.TENANT)
+                && reader.get(SERVICE.key("tenant", name)).isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.NOT_FOUND,
+                    "There is no tenant '%.100s'; 'hedgerow tenant list' lists them"
+                            .formatted(name));
+        }
     }
 
     private Tenant withAdministrator(
@@ -293,15 +405,11 @@ public final class TokenUseCases {
             Consumer<Transaction> before) {
         String secret = tokens.newSecret();
         var token =
-                new AccessToken(
+                AccessToken.administrator(
                         tokens.newId(),
-                        "admin",
                         name,
-                        AccessLevel.ADMINISTER,
-                        Scope.TENANT,
                         principal.actor(),
-                        engine.environment().clock().instant(),
-                        Optional.empty());
+                        engine.environment().clock().instant());
         var result =
                 idempotentExecutor.execute(
                         principal,
@@ -310,6 +418,36 @@ public final class TokenUseCases {
                         tx -> {
                             before.accept(tx);
                             tokens.put(tx, secret, token);
+                            authorizer
+                                    .audit()
+                                    .record(
+                                            tx,
+                                            principal,
+                                            "admit an administrator",
+                                            "",
+                                            token.id(),
+                                            name);
+                            if (!name.equals(principal.tenant())) {
+                                // a tenant must learn of its new administrators
+                                var _ =
+                                        authorizer
+                                                .audit()
+                                                .put(
+                                                        tx,
+                                                        new AuditLog.Event(
+                                                                new AuditLog.Subject(
+                                                                        name,
+                                                                        "",
+                                                                        "the operator",
+                                                                        "",
+                                                                        ""),
+                                                                "admit an administrator",
+                                                                "",
+                                                                token.id(),
+                                                                AuditLog.Outcome.DONE,
+                                                                name),
+                                                        1);
+                            }
                             return token.id();
                         });
         LOG.log(
@@ -329,7 +467,7 @@ public final class TokenUseCases {
 
     /** The tenants after a name, ordered by name. */
     public List<Tenant> tenants(Principal principal, String after, int limit) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "list tenants");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "list tenants");
         try (var now = engine.store().snapshot()) {
             KeyRange rest =
                     KeyRange.below(SERVICE, Tuple.of("tenant")).after(SERVICE.key("tenant", after));

@@ -13,9 +13,9 @@ import dev.hedgerow.api.Operation;
 import dev.hedgerow.cells.Explanation;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Tier;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import java.util.List;
 import java.util.Optional;
@@ -34,25 +34,26 @@ final class CellRoutes {
         return List.of(
                 Route.of(FleetEndpoints.LIST_CELLS, (call, _) -> list(call)),
                 Route.of(FleetEndpoints.CREATE_CELL, this::create)
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
-                Route.of(FleetEndpoints.REMOVE_CELL, this::remove),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
+                Route.of(FleetEndpoints.REMOVE_CELL, this::remove)
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.CORDON_CELL, (call, request) -> cordon(call, request, true))
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(
                                 FleetEndpoints.UNCORDON_CELL,
                                 (call, request) -> cordon(call, request, false))
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.DRAIN_CELL, this::drain)
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.PLAN_MOVES, this::plan),
                 Route.of(FleetEndpoints.REBALANCE_FLEET, (call, _) -> rebalance(call))
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.RECONCILE_FLEET, this::reconcile)
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.LIST_CELL_GRAPHS, this::graphs),
                 Route.of(FleetEndpoints.LIST_TIERS, (call, _) -> tiers(call)),
                 Route.of(FleetEndpoints.PUT_TIER, this::putTier)
-                        .needs(AccessLevel.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.SHOW_PLACEMENT, this::placement),
                 Route.of(FleetEndpoints.EXPLAIN_PLACEMENT, this::explain));
     }

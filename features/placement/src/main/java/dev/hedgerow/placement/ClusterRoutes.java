@@ -6,10 +6,10 @@ import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
 import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.placement.ClusterUseCases.Keys;
 import java.util.ArrayList;
@@ -37,20 +37,24 @@ final class ClusterRoutes {
                         ClusterEndpoints.LIST_RANGES,
                         (call, _) -> cluster.ranges(call.principal())),
                 Route.of(ClusterEndpoints.MOVE_RANGE, this::move)
-                        .needs(AccessLevel.ADMINISTER, "move ranges"),
+                        .needs(Privilege.ADMINISTER, "move ranges"),
                 Route.of(
-                        ClusterEndpoints.CREATE_JOIN_TOKEN,
-                        (call, _) -> cluster.createToken(call.principal())),
+                                ClusterEndpoints.CREATE_JOIN_TOKEN,
+                                (call, _) -> cluster.createToken(call.principal()))
+                        .needs(Privilege.ADMINISTER, "let nodes join the cluster"),
                 Route.of(ClusterEndpoints.JOIN_CLUSTER, (call, _) -> join(call)),
                 Route.of(ClusterEndpoints.CHANGE_LEADER, this::transfer)
-                        .needs(AccessLevel.ADMINISTER, "change the leader"),
+                        .needs(Privilege.ADMINISTER, "change the leader"),
                 Route.of(ClusterEndpoints.CHANGE_RETENTION, this::setRetention)
-                        .needs(AccessLevel.ADMINISTER, "change the retention"),
+                        .needs(Privilege.ADMINISTER, "change the retention"),
                 Route.of(
-                        ClusterEndpoints.UPGRADE_CLUSTER,
-                        (call, _) -> cluster.upgrade(call.principal())),
-                Route.of(ClusterEndpoints.ROTATE_MEMBER_KEY, this::rotate),
-                Route.of(ClusterEndpoints.REMOVE_MEMBER, this::remove),
+                                ClusterEndpoints.UPGRADE_CLUSTER,
+                                (call, _) -> cluster.upgrade(call.principal()))
+                        .needs(Privilege.ADMINISTER, "upgrade the cluster"),
+                Route.of(ClusterEndpoints.ROTATE_MEMBER_KEY, this::rotate)
+                        .needs(Privilege.ADMINISTER, "rotate keys of members"),
+                Route.of(ClusterEndpoints.REMOVE_MEMBER, this::remove)
+                        .needs(Privilege.ADMINISTER, "remove nodes"),
                 Route.of(ClusterEndpoints.CHECKSUM_MEMBER, this::checksum));
     }
 

@@ -9,7 +9,6 @@ import dev.hedgerow.cluster.ClusterMember;
 import dev.hedgerow.cluster.GroupStatus;
 import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
@@ -17,6 +16,7 @@ import dev.hedgerow.core.Events;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.dynamodb.TableRanges;
 import dev.hedgerow.fleet.Fleet;
@@ -70,7 +70,7 @@ final class ClusterUseCases {
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
     public Cluster members(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list the members of the cluster");
+        authorizer.checkOperator(principal, Privilege.READ, "list the members of the cluster");
         return shown(cluster().members());
     }
 
@@ -93,7 +93,7 @@ final class ClusterUseCases {
 
     /** Ends a rolling upgrade. See {@link dev.hedgerow.cluster.Cluster#upgrade}. */
     public Cluster upgrade(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "upgrade the cluster");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "upgrade the cluster");
         cluster().upgrade();
         LOG.log(Level.INFO, "format {0} activated by {1}", cluster().format(), principal.actor());
         return shown(cluster().members());
@@ -101,7 +101,7 @@ final class ClusterUseCases {
 
     /** See {@link dev.hedgerow.cluster.Cluster#rotateKey}. */
     public long rotateKey(Principal principal, String node) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "rotate keys of members");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "rotate keys of members");
         long generation = cluster().rotateKey(new InstanceId(node));
         LOG.log(Level.INFO, "key of {0} rotated by {1}", node, principal.actor());
         return generation;
@@ -109,7 +109,7 @@ final class ClusterUseCases {
 
     /** Sets how long old versions stay readable on all members. */
     public Cluster setRetention(Principal principal, int days) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the retention");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "change the retention");
         if (days < 1 || days > GraphPlacement.RETENTION_DAYS_MAX) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -137,7 +137,7 @@ final class ClusterUseCases {
      * @throws HedgerowException WRONG_STATE if the node runs alone
      */
     public Cluster.Ranges ranges(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list the ranges of the cluster");
+        authorizer.checkOperator(principal, Privilege.READ, "list the ranges of the cluster");
         List<Store.Range> stored = store().ranges();
         List<TableRanges> tables =
                 stored.size() == 1
@@ -195,7 +195,7 @@ final class ClusterUseCases {
 
     /** Splits keys from their range, and gives them to a group. See {@link Store#move}. */
     public Cluster.Ranges move(Principal principal, Keys keys, int group) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "move ranges");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "move ranges");
         var _ = cluster();
         store().move(find(keys), group);
         LOG.log(Level.INFO, "{0} moved to group {1} by {2}", keys, group, principal.actor());
@@ -229,7 +229,7 @@ final class ClusterUseCases {
 
     /** Creates a token with which one node can join the cluster. */
     public Cluster.JoinToken createToken(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "let nodes join the cluster");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "let nodes join the cluster");
         Instant now = core.environment().clock().instant();
         String token = cluster().createToken();
         LOG.log(Level.INFO, "join token created by {0}", principal.actor());
@@ -246,7 +246,7 @@ final class ClusterUseCases {
 
     /** Makes another member the leader of a group. */
     public Cluster transfer(Principal principal, int group, String node) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the leader");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "change the leader");
         return shown(cluster().transfer(group, new InstanceId(node)));
     }
 
@@ -257,7 +257,7 @@ final class ClusterUseCases {
      */
     public Cluster.Checksum checksum(
             Principal principal, String node, Optional<CommitTimestamp> at) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "verify the members");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "verify the members");
         CommitTimestamp read = at.orElseGet(cluster()::now);
         Store.Checksum sum = cluster().checksum(new InstanceId(node), read);
         return new Cluster.Checksum(
@@ -273,7 +273,7 @@ final class ClusterUseCases {
      * @throws HedgerowException WRONG_STATE if the members that run would be no majority
      */
     public Cluster remove(Principal principal, String node) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "remove nodes");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "remove nodes");
         List<ClusterMember> left = cluster().remove(new InstanceId(node));
         fleet.retire(new InstanceId(node));
         LOG.log(Level.INFO, "{0} removed from the cluster by {1}", node, principal.actor());
@@ -281,7 +281,7 @@ final class ClusterUseCases {
     }
 
     public Instance.Page instances(Principal principal, PageRequest page) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
+        authorizer.checkOperator(principal, Privilege.READ, "list instances");
         var found = fleet.instances(new Page.Request(page.limit(), page.after()));
         return new Instance.Page(
                 found.items().stream().map(each -> instance(principal, each)).toList(),
@@ -307,7 +307,7 @@ final class ClusterUseCases {
     }
 
     public Volume.Page volumes(Principal principal, PageRequest page) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list volumes");
+        authorizer.checkOperator(principal, Privilege.READ, "list volumes");
         var found = fleet.volumes(new Page.Request(page.limit(), page.after()));
         return new Volume.Page(
                 found.items().stream().map(each -> volume(principal, each)).toList(), found.next());
@@ -330,7 +330,7 @@ final class ClusterUseCases {
     }
 
     public Optional<Operation> lastOperation(Principal principal, String kind, String id) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
+        authorizer.checkOperator(principal, Privilege.READ, "list instances");
         return core.operations()
                 .latest(Target.shared(kind, id))
                 .filter(each -> each.origin().tenant().equals(principal.tenant()))
@@ -344,7 +344,7 @@ final class ClusterUseCases {
 
     /** What the provider has; nothing without one. Runs in the control cell. */
     public Inventory inventory(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list instances");
+        authorizer.checkOperator(principal, Privilege.READ, "list instances");
         return machines.map(Machines::inventory)
                 .orElseGet(() ->
                         new Inventory(
@@ -353,7 +353,7 @@ final class ClusterUseCases {
 
     /** Starts a change of an instance or a volume. Runs in the control cell. */
     public OperationId start(Principal principal, Machines.Change change, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change instances and volumes");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "change instances and volumes");
         Machines provided =
                 machines.orElseThrow(() ->
                         HedgerowException.of(

@@ -9,12 +9,12 @@ import dev.hedgerow.cells.Explanation;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Tier;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.fleet.Fleet;
@@ -66,7 +66,7 @@ final class FleetUseCases {
     }
 
     public List<Cell> cells(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list cells");
+        authorizer.checkOperator(principal, Privilege.READ, "list cells");
         return read(cells.registry()::statuses).stream()
                 .map(status -> view(status, Optional.empty()))
                 .toList();
@@ -139,7 +139,7 @@ final class FleetUseCases {
      * @param isLost gives up the graphs of a silent cell
      */
     public Cell removeCell(Principal principal, String name, boolean isLost, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the fleet");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "change the fleet");
         boolean hasGraphs =
                 isLost && once.previousResult(principal, key, "remove the cell " + name).isEmpty();
         while (hasGraphs) {
@@ -175,7 +175,7 @@ final class FleetUseCases {
             Optional<String> key,
             String act,
             Function<Transaction, Object> work) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "change the fleet");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "change the fleet");
         var result = once.execute(principal, key, act, tx -> work.apply(tx).toString());
         LOG.log(System.Logger.Level.INFO, "{0}: {1}", principal.actor(), act);
         var _ = cells.link().refresh();
@@ -188,7 +188,7 @@ final class FleetUseCases {
 
     /** What a rebalance, or the drain of a cell, would move now. */
     public List<Balancer.Transfer> plan(Principal principal, Optional<String> drained) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "plan moves");
+        authorizer.checkOperator(principal, Privilege.READ, "plan moves");
         return read(now -> drain.plan(now, new Relocation.Request(drained)));
     }
 
@@ -243,7 +243,7 @@ final class FleetUseCases {
 
     /** Tenants choose among them, so every token for a whole tenant can list them. */
     public List<Tier> tiers(Principal principal) {
-        authorizer.checkTenant(principal, AccessLevel.READ, "list tiers");
+        authorizer.checkTenant(principal, Privilege.READ, "list tiers");
         return read(cells.registry()::tiers);
     }
 
@@ -263,7 +263,7 @@ final class FleetUseCases {
 
     /** Where a new graph would go, and why. It shows the load of cells, so it is for operators. */
     public Explanation explain(Principal principal, String name, Requirements wanted) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "explain a placement");
+        authorizer.checkOperator(principal, Privilege.READ, "explain a placement");
         return cells.directory().explain(principal.tenant(), name, wanted);
     }
 
@@ -274,7 +274,7 @@ final class FleetUseCases {
 
     /** The first graphs that are moving, of all tenants. */
     public List<Cell.Placement> moving(Principal principal) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list moves");
+        authorizer.checkOperator(principal, Privilege.READ, "list moves");
         return read(now -> cells.placements().moving(now).limit(PAGE).map(this::view).toList());
     }
 
@@ -300,7 +300,7 @@ final class FleetUseCases {
     /** The graphs of all tenants in a cell, with the deleted ones, ordered by id. */
     public List<Cell.Placement> graphsIn(
             Principal principal, String cell, String after, int limit) {
-        authorizer.checkOperator(principal, AccessLevel.READ, "list the graphs of a cell");
+        authorizer.checkOperator(principal, Privilege.READ, "list the graphs of a cell");
         return read(now ->
                 cells.placements()
                         .in(now, cells.registry().require(now, cell).number(), after)

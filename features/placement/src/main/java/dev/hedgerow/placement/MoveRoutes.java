@@ -3,9 +3,9 @@ package dev.hedgerow.placement;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.OperationId;
 import java.util.List;
@@ -24,9 +24,9 @@ final class MoveRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(FleetEndpoints.MOVE_GRAPH, this::move)
-                        .needs(AccessLevel.ADMINISTER, "move a graph"),
+                        .needs(Privilege.ADMINISTER, "move a graph"),
                 Route.of(FleetEndpoints.PLAN_MOVE, this::plan)
-                        .needs(AccessLevel.ADMINISTER, "move a graph"));
+                        .needs(Privilege.ADMINISTER, "move a graph"));
     }
 
     private Operation move(Call call, Graph.Move body) {

@@ -2,11 +2,11 @@ package dev.hedgerow.placement;
 
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.cells.Placements;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -39,7 +39,7 @@ final class MoveUseCases {
      * @param graph a name of the caller's tenant, or the id of any graph
      */
     public OperationId move(Principal principal, String graph, String cell, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "move a graph");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "move a graph");
         String act = "move %s\n%s".formatted(graph, cell);
         return once.previousResult(principal, key, act)
                 .map(OperationId::new)
@@ -51,7 +51,7 @@ final class MoveUseCases {
     }
 
     private MoveGraph.Request moveRequest(Principal principal, String graph, String cell) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "move a graph");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "move a graph");
         Placements placements = core.cells().placements();
         try (var now = core.store().snapshot()) {
             GraphId id =

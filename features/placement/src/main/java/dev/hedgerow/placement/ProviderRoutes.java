@@ -3,10 +3,10 @@ package dev.hedgerow.placement;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.InstanceId;
@@ -35,7 +35,7 @@ final class ProviderRoutes {
         return List.of(
                 Route.of(FleetEndpoints.SHOW_PROVIDER, (call, _) -> show(call)),
                 Route.of(FleetEndpoints.START_PROVIDER_TASK, this::start)
-                        .needs(AccessLevel.ADMINISTER, "change instances and volumes"));
+                        .needs(Privilege.ADMINISTER, "change instances and volumes"));
     }
 
     private Volume.Provider show(Call call) {

@@ -124,14 +124,7 @@ public final class AutomaticMerges {
     }
 
     private Optional<String> merge(Principal author, Graph graph, Review review, Rule rule) {
-        var principal =
-                new Principal(
-                        author.token(),
-                        author.account(),
-                        "rule of " + review.into(),
-                        author.tenant(),
-                        author.right(),
-                        author.scope());
+        var principal = author.named("rule of " + review.into());
         var amount = new AtomicReference<>(new Amount(0, 0));
         MergeRequest plain = MergeRequest.of(review.from(), review.into(), principal.actor());
         MergeRequest request =
@@ -206,6 +199,9 @@ public final class AutomaticMerges {
                         .filter(now -> now.state() == ReviewUseCases.State.OPEN)
                         .isPresent(),
                 "It has ended meanwhile");
+        require(
+                graph.findBranch(reader, review.into()).orElseThrow().rules().approvals() == 0,
+                "Its target needs approvals");
         require(
                 ReviewStore.decisions(reader, graph.id(), review.id()).isEmpty(),
                 "It has decisions about conflicts");

@@ -2,10 +2,10 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.SchemaRules;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
 import dev.hedgerow.graph.Graph;
@@ -234,12 +234,23 @@ public final class Checks {
      * @throws HedgerowException CHECK_FAILED; FORBIDDEN
      */
     public void requirePassed(
-            Principal principal, Result result, String reason, String subject, String remedy) {
+            Principal principal,
+            Graph graph,
+            String branch,
+            Result result,
+            String reason,
+            String subject,
+            String remedy) {
         if (result.failed().isEmpty()) {
             return;
         }
         if (!reason.isEmpty()) {
-            authorizer.check(principal, AccessLevel.ADMINISTER, "proceed although a check fails");
+            authorizer.checkBranch(
+                    principal,
+                    Privilege.ADMINISTER,
+                    "proceed although a check fails",
+                    graph.entry(),
+                    branch);
             return;
         }
         throw HedgerowException.of(

@@ -19,12 +19,12 @@ import dev.hedgerow.api.StoredQueryEndpoints.RunGqRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.SaveGraphQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;
@@ -72,14 +72,16 @@ final class GraphQueryRoutes {
         return List.of(
                 Route.replying(StoredQueryEndpoints.RUN_GRAPH_QUERY, this::runStored)
                         .admittingLimitedTokens(),
-                Route.replying(StoredQueryEndpoints.RUN_GQ, this::runGq),
+                Route.replying(StoredQueryEndpoints.RUN_GQ, this::runGq)
+                        .needs(Privilege.READ, "query"),
                 Route.of(StoredQueryEndpoints.LIST_GRAPH_QUERIES, this::list)
                         .admittingLimitedTokens(),
                 Route.of(StoredQueryEndpoints.SAVE_GRAPH_QUERY, this::put)
-                        .needs(AccessLevel.WRITE, "save a query"),
-                Route.of(StoredQueryEndpoints.DELETE_GRAPH_QUERY, this::delete),
+                        .needs(Privilege.WRITE, "save a query"),
+                Route.of(StoredQueryEndpoints.DELETE_GRAPH_QUERY, this::delete)
+                        .needs(Privilege.WRITE, "delete a query"),
                 Route.of(StoredQueryEndpoints.STORE_GQ, this::putFile)
-                        .needs(AccessLevel.WRITE, "save a query"),
+                        .needs(Privilege.WRITE, "save a query"),
                 Route.replying(StoredQueryEndpoints.COMPARE, this::compare));
     }
 
@@ -92,17 +94,9 @@ final class GraphQueryRoutes {
                         Parameters.view(request.at()),
                         request.page().after(),
                         limit);
-        Optional<String> next =
-                page.queries().size() == limit
-                        ? Optional.of(page.queries().getLast().name())
-                                .filter(last ->
-                                        call.principal()
-                                                .scope()
-                                                .queries()
-                                                .map(names -> names.higher(last) != null)
-                                                .orElse(true))
-                        : Optional.empty();
-        return view(page, next);
+        return view(
+                page,
+                page.hasMore() ? Optional.of(page.queries().getLast().name()) : Optional.empty());
     }
 
     private static GraphQuery.GraphQueries view(
@@ -219,7 +213,8 @@ final class GraphQueryRoutes {
                                                 "Run the query '%.100s'".formatted(query.name()))),
                         call.key(),
                         false);
-        return replies.answer(call, found.graph().value(), form, request, run.waitForVectors());
+        return replies.answer(
+                call, found.runner(), found.graph().value(), form, request, run.waitForVectors());
     }
 
     private static Kind kind(String word) {

@@ -1,10 +1,10 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
 import dev.hedgerow.core.SavedQuery.Parameters;
@@ -54,7 +54,8 @@ final class GraphQueryUseCases {
     }
 
     /** Queries at a commit, with the name of the graph. */
-    public record QueryPage(String graph, CommitTimestamp commit, List<SavedQuery> queries) {
+    public record QueryPage(
+            String graph, CommitTimestamp commit, List<SavedQuery> queries, boolean hasMore) {
         public QueryPage {
             queries = List.copyOf(queries);
         }
@@ -66,20 +67,24 @@ final class GraphQueryUseCases {
      */
     public QueryPage list(
             Principal principal, String graph, ViewAddress at, Optional<String> after, int limit) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "list queries", graph);
-        try (GraphView view = open.view(readable(principal, at))) {
+        Graph open = authorizer.graph(principal, Privilege.RUN, "list queries", graph);
+        Optional<NavigableSet<String>> allowed = Authorizer.queries(principal, open.entry());
+        try (GraphView view = open.view(readable(principal, allowed, at))) {
             List<SavedQuery> found =
-                    principal
-                            .scope()
-                            .queries()
-                            .map(names ->
+                    allowed.map(names ->
                                     names.tailSet(after.orElse(""), false).stream()
                                             .flatMap(name -> GraphQueries.find(view, name).stream())
                                             .limit(limit)
                                             .map(SavedQuery::signature)
                                             .toList())
                             .orElseGet(() -> GraphQueries.list(view, after, limit));
-            return new QueryPage(open.entry().name(), view.commit(), found);
+            return new QueryPage(
+                    open.entry().name(),
+                    view.commit(),
+                    found,
+                    found.size() == limit
+                            && allowed.map(names -> names.higher(found.getLast().name()) != null)
+                                    .orElse(true));
         }
     }
 
@@ -87,8 +92,9 @@ final class GraphQueryUseCases {
      * Others may be able to write any other branch, and older commits have texts that were
      * withdrawn.
      */
-    private static ViewAddress readable(Principal principal, ViewAddress definitions) {
-        if (principal.scope().queries().isPresent() && !definitions.equals(ViewAddress.MAIN)) {
+    private static ViewAddress readable(
+            Principal principal, Optional<?> allowed, ViewAddress definitions) {
+        if (allowed.isPresent() && !definitions.equals(ViewAddress.MAIN)) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The token of %s has only the queries of main, not those of '%s'"
@@ -99,7 +105,7 @@ final class GraphQueryUseCases {
     }
 
     /** A query to run, with the id of its graph, whose name can change before it runs. */
-    public record Found(GraphId graph, SavedQuery query) {}
+    public record Found(GraphId graph, SavedQuery query, Principal runner) {}
 
     /**
      * Finds a query that the caller may run. A branch has that of its newest commit, also if a
@@ -116,9 +122,9 @@ final class GraphQueryUseCases {
             String name,
             ViewAddress at,
             Optional<ViewAddress> definedAt) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Graph open = authorizer.graph(principal, Privilege.RUN, "query", graph);
         GraphQueries.checkName(name);
-        Optional<NavigableSet<String>> allowed = principal.scope().queries();
+        Optional<NavigableSet<String>> allowed = Authorizer.queries(principal, open.entry());
         if (allowed.filter(names -> !names.contains(name)).isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
@@ -127,7 +133,10 @@ final class GraphQueryUseCases {
                     Map.of("actor", principal.actor()));
         }
         ViewAddress definitions =
-                readable(principal, definedAt.orElse(allowed.isPresent() ? ViewAddress.MAIN : at));
+                readable(
+                        principal,
+                        allowed,
+                        definedAt.orElse(allowed.isPresent() ? ViewAddress.MAIN : at));
         try (GraphView view = open.view(definitions)) {
             return new Found(
                     open.id(),
@@ -139,7 +148,9 @@ final class GraphQueryUseCases {
                                                     .formatted(
                                                             open.entry().name(),
                                                             name,
-                                                            definitions))));
+                                                            definitions))),
+                    // a grant for a name is one for the text on main
+                    definitions.equals(ViewAddress.MAIN) ? principal.running(name) : principal);
         }
     }
 
@@ -151,9 +162,10 @@ final class GraphQueryUseCases {
      */
     public Found find(
             Principal principal, String graph, String text, int edition, Optional<String> name) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "query", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "query", graph);
         Declaration declaration = GqFiles.select(parse(principal, text, edition), name);
-        return new Found(open.id(), GqFiles.query(declaration, declaration.placedText()));
+        return new Found(
+                open.id(), GqFiles.query(declaration, declaration.placedText()), principal);
     }
 
     private List<Declaration> parse(Principal principal, String text, int edition) {
@@ -226,7 +238,8 @@ final class GraphQueryUseCases {
                             .map(SavedQuery::name)
                             .sorted()
                             .flatMap(name -> GraphQueries.find(view, name).stream())
-                            .toList());
+                            .toList(),
+                    false);
         }
     }
 
@@ -244,7 +257,7 @@ final class GraphQueryUseCases {
         if (outcome instanceof WriteOutcome.Rejected) {
             throw missing(open, name);
         }
-        return new QueryPage(open.entry().name(), outcome.orThrow().commit(), List.of());
+        return new QueryPage(open.entry().name(), outcome.orThrow().commit(), List.of(), false);
     }
 
     private static HedgerowException missing(Graph graph, String name) {
@@ -311,7 +324,7 @@ final class GraphQueryUseCases {
      * queries are those of the target branch, so that a branch cannot weaken its own checks.
      */
     public ComparisonPlan plan(Principal principal, String graph, ComparisonRequest request) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "compare", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "compare", graph);
         Duration timeout = QueryRequest.Limits.INTERACTIVE.timeout();
         ViewAddress address;
         Comparison.Versions versions;

@@ -12,9 +12,10 @@ import dev.hedgerow.api.ImportEndpoints.LoadImportRequest;
 import dev.hedgerow.api.ImportEndpoints.OfImport;
 import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
 import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
-import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -80,12 +81,12 @@ final class ImportRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(ImportEndpoints.SEND_IMPORT_FILE, this::receive)
-                        .needs(AccessLevel.WRITE, ACTION),
+                        .needs(Privilege.WRITE, ACTION),
                 Route.replying(ImportEndpoints.PROPOSE_IMPORT, this::propose)
-                        .needs(AccessLevel.WRITE, ACTION),
+                        .needs(Privilege.WRITE, ACTION),
                 Route.replying(ImportEndpoints.LOAD_IMPORT, this::load)
-                        .needs(AccessLevel.WRITE, ACTION),
-                Route.of(ImportEndpoints.END_IMPORT, this::end).needs(AccessLevel.WRITE, ACTION));
+                        .needs(Privilege.WRITE, ACTION),
+                Route.of(ImportEndpoints.END_IMPORT, this::end).needs(Privilege.WRITE, ACTION));
     }
 
     private static String id(String id) {
@@ -308,7 +309,12 @@ final class ImportRoutes {
                 call,
                 "written",
                 progress -> {
-                    String prefix = principal.scope().branches().orElse("");
+                    String prefix =
+                            Authorizer.branchPrefix(
+                                    principal,
+                                    grant ->
+                                            !grant.ids().isEmpty()
+                                                    || grant.includesName(body.graph()));
                     var load =
                             new ImportLoad(
                                     target,

@@ -3,7 +3,6 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Review.LeaveOut;
 import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.api.Review.Trimmed;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Captions;
@@ -14,6 +13,7 @@ import dev.hedgerow.core.Events;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.database.host.RequestOperation;
@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -79,9 +80,16 @@ final class LeaveOuts {
      */
     Trimmed leaveOut(
             Principal principal, String name, String id, LeaveOut request, Optional<String> key) {
-        Graph graph = core.authorizer().graph(principal, AccessLevel.WRITE, "leave out rows", name);
+        Graph graph = core.authorizer().graph(principal, Privilege.APPROVE, "leave out rows", name);
         Review review = reviews.find(graph, id);
-        var _ = core.authorizer().branch(principal, "leave out rows", name, review.into());
+        var _ =
+                core.authorizer()
+                        .branch(
+                                principal,
+                                Privilege.APPROVE,
+                                "leave out rows",
+                                name,
+                                review.into());
         core.authorizer().checkStorage(principal);
         ReviewUseCases.limit(
                 "reason", request.reason().orElse("").strip(), ReviewUseCases.MESSAGE_MAX);
@@ -151,17 +159,14 @@ final class LeaveOuts {
                         plan.lines());
         Map<String, String> subject =
                 Map.of("review", id, "from", review.from(), "into", review.into());
-        var part =
-                new RevertTo.Part(
-                        plan.keys(),
-                        tx -> {
-                            var _ = requireChangeable(tx, principal, graph, id);
-                            ReviewNotes.putLeftOut(
-                                    tx, graph.id(), id, head, left, digest(principal, request));
-                            ReviewNotes.hold(
-                                    tx, graph.id(), review.from(), Optional.of(principal.actor()));
-                            events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
-                        });
+        Consumer<Transaction> inCommit =
+                tx -> {
+                    var _ = requireChangeable(tx, principal, graph, id);
+                    ReviewNotes.putLeftOut(
+                            tx, graph.id(), id, head, left, digest(principal, request));
+                    ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
+                    events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
+                };
         // under another name, so that the reviewer is no author and may still merge
         var revert =
                 new RevertTo(
@@ -171,7 +176,8 @@ final class LeaveOuts {
                         ("Left out of " + id + "\n\n" + reason).strip(),
                         principal.actor() + " as reviewer",
                         Optional.empty(),
-                        Optional.of(part));
+                        Optional.of(plan.keys()),
+                        inCommit);
         WriteOutcome outcome =
                 RequestOperation.runIfLarge(
                         core.operations(),
@@ -192,7 +198,7 @@ final class LeaveOuts {
     }
 
     private static String digest(Principal principal, LeaveOut request) {
-        return ChangedRow.id(principal.token() + request);
+        return ChangedRow.id(principal.account() + request);
     }
 
     private static Review requireChangeable(
@@ -209,7 +215,7 @@ final class LeaveOuts {
                                 .flatMap(Branch::parent)
                                 .equals(Optional.of(source.name()));
         isShared |=
-                !Authorizer.mayWrite(principal, source)
+                !Authorizer.allows(principal, Privilege.WRITE, graph.entry(), source)
                         && graph.findBranch(tx, review.into())
                                 .filter(into -> into.rules().isProtected())
                                 .isEmpty();

@@ -8,6 +8,7 @@ import dev.hedgerow.api.ReleaseEndpoints.AcquireLockRequest;
 import dev.hedgerow.api.ReleaseEndpoints.ReleaseLockRequest;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.query.LockClaim;
@@ -29,8 +30,10 @@ final class LockRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(ReleaseEndpoints.SHOW_LOCK, this::show),
-                Route.of(ReleaseEndpoints.ACQUIRE_LOCK, this::acquire),
-                Route.of(ReleaseEndpoints.RELEASE_LOCK, this::release));
+                Route.of(ReleaseEndpoints.ACQUIRE_LOCK, this::acquire)
+                        .needs(Privilege.RELEASE, "take the lock"),
+                Route.of(ReleaseEndpoints.RELEASE_LOCK, this::release)
+                        .needs(Privilege.RELEASE, "release the lock"));
     }
 
     /** The token of a lock that the caller holds. */

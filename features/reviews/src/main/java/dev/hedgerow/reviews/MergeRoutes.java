@@ -10,12 +10,12 @@ import dev.hedgerow.api.MergeEndpoints.PreviewMergeRequest;
 import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
 import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -47,21 +47,21 @@ final class MergeRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(MergeEndpoints.MERGE, this::merge).needs(AccessLevel.WRITE, "merge"),
+                Route.replying(MergeEndpoints.MERGE, this::merge).needs(Privilege.WRITE, "merge"),
                 Route.of(MergeEndpoints.PREVIEW_MERGE, this::preview),
                 Route.of(MergeEndpoints.UNIFY_DUPLICATES, this::unify)
-                        .needs(AccessLevel.WRITE, "unify duplicates"),
+                        .needs(Privilege.WRITE, "unify duplicates"),
                 Route.replying(
                                 MergeEndpoints.REVERT,
                                 (call, request) -> pick(call, request, Source.REVERT))
-                        .needs(AccessLevel.WRITE, Source.REVERT.verb()),
+                        .needs(Privilege.WRITE, Source.REVERT.verb()),
                 Route.of(
                         MergeEndpoints.PREVIEW_REVERT,
                         (call, request) -> previewPick(call, request, Source.REVERT)),
                 Route.replying(
                                 MergeEndpoints.CHERRY_PICK,
                                 (call, request) -> pick(call, request, Source.CHERRY_PICK))
-                        .needs(AccessLevel.WRITE, Source.CHERRY_PICK.verb()),
+                        .needs(Privilege.WRITE, Source.CHERRY_PICK.verb()),
                 Route.of(
                         MergeEndpoints.PREVIEW_CHERRY_PICK,
                         (call, request) -> previewPick(call, request, Source.CHERRY_PICK)));

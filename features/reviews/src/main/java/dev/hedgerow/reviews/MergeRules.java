@@ -1,7 +1,8 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -12,6 +13,7 @@ import dev.hedgerow.reviews.ReviewUseCases.Decision;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Who may merge a review, and the proof that they have seen what is merged (decision 0049). */
 final class MergeRules {
@@ -21,7 +23,12 @@ final class MergeRules {
     public static Optional<String> objection(
             Principal principal, Graph graph, Review review, Effect effect) {
         Branch.Rules rules = graph.branch(review.into()).rules();
-        if (!rules.isProtected() || principal.right().includes(AccessLevel.ADMINISTER)) {
+        if (!rules.isProtected()
+                || Authorizer.allows(
+                        principal,
+                        Privilege.ADMINISTER,
+                        graph.entry(),
+                        graph.branch(review.into()))) {
             return Optional.empty();
         }
         if (!effect.changedChecks().isEmpty()) {
@@ -29,15 +36,20 @@ final class MergeRules {
                     "The review changes checks of the protected branch %s (%s): ask an administrator to merge it"
                             .formatted(review.into(), String.join(", ", effect.changedChecks())));
         }
-        String actor = principal.actor();
-        if (!rules.allowsSelfMerge()
-                && (review.author().equals(actor)
-                        || graph.hasMissingCommitBy(actor, review.into(), review.from()))) {
+        String actor = Principal.person(principal.actor());
+        if (!rules.allowsSelfMerge() && isAuthor(actor, graph, review)) {
             return Optional.of(
                     "%s has opened the review or made some of its commits, and %s is protected: ask someone else to merge it"
                             .formatted(actor, review.into()));
         }
         return Optional.empty();
+    }
+
+    /** The tokens and agents of a user count as that user. */
+    static boolean isAuthor(String person, Graph graph, Review review) {
+        Predicate<String> isOwn = actor -> Principal.person(actor).equals(person);
+        return isOwn.test(review.author())
+                || graph.hasMissingCommitBy(isOwn, review.into(), review.from());
     }
 
     /**

@@ -1,12 +1,12 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
@@ -24,6 +24,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.Transaction;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -141,7 +142,7 @@ final class MergeUseCases {
 
     /** Previews a merge. Writes nothing. */
     public NamedPreview preview(Principal principal, String graph, Preview requested) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "preview a merge", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "preview a merge", graph);
         var request =
                 MergeRequest.of(requested.from(), requested.into(), principal.actor())
                         .source(requested.source());
@@ -172,15 +173,16 @@ final class MergeUseCases {
         Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
         var request =
                 new MergeRequest(
-                        merge.source(),
-                        merge.from(),
-                        merge.into(),
-                        merge.resolutions(),
-                        merge.otherwise(),
-                        merge.ifHeads(),
-                        merge.message(),
-                        principal.actor(),
-                        idempotency(principal, merge.key()));
+                                merge.source(),
+                                merge.from(),
+                                merge.into(),
+                                merge.resolutions(),
+                                merge.otherwise(),
+                                merge.ifHeads(),
+                                merge.message(),
+                                principal.actor(),
+                                idempotency(principal, merge.key()))
+                        .inCommit(authorizer.schemaGuard(principal, open, merge.into()));
         Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
             Optional<CommitTimestamp> head =
@@ -243,9 +245,9 @@ final class MergeUseCases {
             String id,
             ReviewMerge requested,
             MergeRequest.Progress progress) {
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "merge", graph);
+        Graph open = authorizer.graph(principal, Privilege.APPROVE, "merge", graph);
         Review review = reviews.find(open, id);
-        var _ = authorizer.branch(principal, "merge", graph, review.into());
+        var _ = authorizer.branch(principal, Privilege.APPROVE, "merge", graph, review.into());
         authorizer.checkStorage(principal);
         // read once: the checks and the merge must use the same decisions
         var decisions = reviews.decisions(open, review);
@@ -279,8 +281,24 @@ final class MergeUseCases {
                     }
                 };
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
+        String digest = ReviewStore.digest(decisions);
+        Consumer<Transaction> guard =
+                authorizer
+                        .schemaGuard(principal, open, review.into())
+                        .andThen(tx ->
+                                new Approvals(core)
+                                        .require(
+                                                tx,
+                                                principal,
+                                                open,
+                                                review,
+                                                seen,
+                                                digest,
+                                                gate.reason()));
         return ConflictViews.written(
-                open, request.into(), checked(principal, open, request, gate, progress));
+                open,
+                request.into(),
+                checked(principal, open, request.inCommit(guard), gate, progress));
     }
 
     /** The merge that an earlier request with the same idempotency key has made. */
@@ -343,13 +361,20 @@ final class MergeUseCases {
             }
             checks.requirePassed(
                     principal,
+                    graph,
+                    request.into(),
                     effect.checks(),
                     gate.reason(),
                     "The result of the merge",
                     gate.remedy());
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
-            MergeOutcome outcome = merge(principal, graph, request.ifHeads(heads), progress);
+            MergeOutcome outcome =
+                    merge(
+                            principal,
+                            graph,
+                            audited(principal, graph, request.ifHeads(heads), review, effect),
+                            progress);
             switch (outcome) {
                 case MergeOutcome.Merged merged ->
                         reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
@@ -368,6 +393,22 @@ final class MergeUseCases {
                 Failure.TRANSACTION_CONFLICT,
                 "'%s' or '%s' got commits while the checks ran, %d times; nothing was merged, try again"
                         .formatted(review.from(), review.into(), ATTEMPTS));
+    }
+
+    private MergeRequest audited(
+            Principal principal, Graph graph, MergeRequest request, Review review, Effect effect) {
+        String action = effect.failedChecks().isEmpty() ? "merge a review" : "override checks";
+        return request.inCommit(
+                request.inCommit()
+                        .andThen(tx ->
+                                core.audit()
+                                        .record(
+                                                tx,
+                                                principal,
+                                                action,
+                                                graph.entry().name(),
+                                                review.id(),
+                                                effect.from().toString())));
     }
 
     /**
@@ -410,7 +451,7 @@ final class MergeUseCases {
      */
     public dev.hedgerow.api.Review undo(
             Principal principal, String graph, String id, Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "undo a merge", graph);
+        Graph open = authorizer.graph(principal, Privilege.WRITE, "undo a merge", graph);
         Review review = reviews.find(open, id);
         CommitTimestamp merge =
                 review.end()

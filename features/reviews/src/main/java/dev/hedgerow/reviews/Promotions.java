@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
 import dev.hedgerow.database.host.RequestOperation;
@@ -104,14 +104,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
         }
         Origin origin = steps.origin();
         String account = "operations of " + origin.tenant();
-        var reader =
-                new Principal(
-                        account,
-                        account,
-                        origin.actor(),
-                        origin.tenant(),
-                        AccessLevel.READ,
-                        Principal.Scope.TENANT);
+        var reader = Principal.ofNode(account, origin.actor(), origin.tenant(), Privilege.READ);
         MaterializationLocks locks = queries.locks();
         LockClaim claim = locks.acquire(graph.id(), steps.id(), MaterializationLocks.LEASE);
         try (var _ = locks.hold(claim, MaterializationLocks.LEASE)) {
@@ -164,10 +157,20 @@ public final class Promotions implements OperationType<Promotions.Request> {
                         saved(graph, branch));
         checks.requirePassed(
                 principal,
+                graph,
+                branch,
                 result,
                 reason,
                 "The commit " + version.commit(),
                 "promote it with a reason");
+        if (!result.failed().isEmpty()) {
+            core.audit()
+                    .announce(
+                            principal,
+                            "override checks of a release",
+                            graph.entry().name(),
+                            branch);
+        }
         return version.because(reason);
     }
 

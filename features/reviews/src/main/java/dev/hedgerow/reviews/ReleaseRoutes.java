@@ -7,11 +7,11 @@ import dev.hedgerow.api.Release.ChangeRelease;
 import dev.hedgerow.api.ReleaseEndpoints;
 import dev.hedgerow.api.ReleaseEndpoints.ChangeReleaseRequest;
 import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.OperationId;
@@ -32,8 +32,9 @@ final class ReleaseRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(ReleaseEndpoints.SHOW_RELEASE, this::show),
-                Route.of(ReleaseEndpoints.CHANGE_RELEASE, this::change),
-                Route.of(ReleaseEndpoints.WARM, this::warm).needs(AccessLevel.WRITE, "warm"));
+                Route.of(ReleaseEndpoints.CHANGE_RELEASE, this::change)
+                        .needs(Privilege.RELEASE, "change a release"),
+                Route.of(ReleaseEndpoints.WARM, this::warm).needs(Privilege.WRITE, "warm"));
     }
 
     private Release show(Call call, ShowReleaseRequest request) {

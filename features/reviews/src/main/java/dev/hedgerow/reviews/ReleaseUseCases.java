@@ -1,12 +1,12 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Release;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
@@ -49,7 +49,7 @@ final class ReleaseUseCases {
 
     /** The materialization lock of a graph; empty when it is free. */
     public Optional<LockView> lock(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read locks", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read locks", graph);
         return queries.locks().inspect(open.id());
     }
 
@@ -73,17 +73,24 @@ final class ReleaseUseCases {
 
     /** Releases a lock. Without its token, an administrator breaks the lock of another holder. */
     public void releaseLock(Principal principal, String graph, Optional<String> token) {
-        Graph open = authorizer.branch(principal, "release the lock", graph, Branch.MAIN);
+        Graph open =
+                authorizer.branch(
+                        principal, Privilege.RELEASE, "release the lock", graph, Branch.MAIN);
         if (token.isPresent()) {
             queries.locks().release(queries.locks().claim(open.id(), token.get()));
         } else {
-            authorizer.check(principal, AccessLevel.ADMINISTER, "break the lock of another holder");
+            authorizer.checkBranch(
+                    principal,
+                    Privilege.ADMINISTER,
+                    "break the lock of another holder",
+                    open.entry(),
+                    Branch.MAIN);
             queries.locks().breakLock(open.id());
         }
     }
 
     public Release release(Principal principal, String graph, String branch) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read releases", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read releases", graph);
         return status(open, branch);
     }
 

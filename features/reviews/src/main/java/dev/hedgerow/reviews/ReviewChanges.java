@@ -6,7 +6,6 @@ import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
@@ -15,6 +14,7 @@ import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.core.rest.RowRoutes;
@@ -203,7 +203,7 @@ final class ReviewChanges {
     History.Diff rows(Principal principal, ListReviewChangesRequest request) {
         Graph graph =
                 core.authorizer()
-                        .graph(principal, AccessLevel.READ, "read a review", request.graph());
+                        .graph(principal, Privilege.READ, "read a review", request.graph());
         Difference.Selection selection = RowRoutes.selection(request.selection());
         if (request.group().isPresent()
                 && (selection.type().isPresent() || selection.kind().isPresent())) {
@@ -321,7 +321,7 @@ final class ReviewChanges {
     ChangeView.Groups groups(Principal principal, ListReviewGroupsRequest request) {
         Graph graph =
                 core.authorizer()
-                        .graph(principal, AccessLevel.READ, "read a review", request.graph());
+                        .graph(principal, Privilege.READ, "read a review", request.graph());
         return with(
                 principal,
                 graph,

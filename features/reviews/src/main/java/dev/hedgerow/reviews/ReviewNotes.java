@@ -39,9 +39,11 @@ final class ReviewNotes {
     private static final String LEFT_OUT = "left-out";
     private static final String NOT_AUTOMATIC = "not-automatic";
     private static final String HELD = "held";
+    private static final String APPROVALS = "approvals";
     private static final String RULE = "merge-rule";
     private static final String USAGE = "merge-usage";
-    private static final List<String> KINDS = List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE);
+    private static final List<String> KINDS =
+            List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS);
     private static final int REASON = 2;
     private static final int LINES = 4;
     private static final String ERASED = "[erased]";
@@ -57,7 +59,9 @@ final class ReviewNotes {
     }
 
     static List<Graphs.Attachment> attachments() {
+        // the users of another fleet are not those who have approved
         return KINDS.stream()
+                .filter(kind -> !kind.equals(APPROVALS))
                 .map(kind ->
                         new Graphs.Attachment(
                                 kind,
@@ -66,6 +70,7 @@ final class ReviewNotes {
                                     var _ =
                                             switch (kind) {
                                                 case LEFT_OUT -> leftOut(row);
+
                                                 case RULE -> rule(row.tuple());
                                                 case USAGE -> usage(row.tuple());
                                                 default -> row.tuple().string(0);
@@ -249,5 +254,44 @@ final class ReviewNotes {
                 .forEach(each ->
                         minutes.put(each.number(0), new Amount(each.number(1), each.number(2))));
         return minutes;
+    }
+
+    /**
+     * What a user has approved.
+     *
+     * @param commit the head of the source branch
+     * @param decisions their digest
+     */
+    record Approval(String user, CommitTimestamp commit, String decisions) {}
+
+    static List<Approval> approvals(Reader reader, GraphId graph, String review) {
+        return reader.get(SERVICE.key(APPROVALS, graph.value(), review))
+                .map(row -> approvals(row.tuple()))
+                .orElse(List.of());
+    }
+
+    private static List<Approval> approvals(Tuple row) {
+        return IntStream.range(0, row.size())
+                .mapToObj(row::tuple)
+                .map(each -> new Approval(each.string(0), each.stamp(1), each.string(2)))
+                .toList();
+    }
+
+    static void putApprovals(Transaction tx, GraphId graph, String review, List<Approval> all) {
+        put(
+                tx,
+                APPROVALS,
+                graph,
+                review,
+                Optional.of(
+                                Tuple.ofAll(
+                                        all.stream()
+                                                .map(each ->
+                                                        Tuple.of(
+                                                                each.user(),
+                                                                each.commit(),
+                                                                each.decisions()))
+                                                .toList()))
+                        .filter(row -> row.size() > 0));
     }
 }

@@ -14,10 +14,10 @@ import dev.hedgerow.api.ReviewEndpoints.MergeReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.OfReview;
 import dev.hedgerow.api.ReviewEndpoints.OpenReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ReturnReviewRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -59,7 +59,7 @@ final class ReviewRoutes {
         return List.of(
                 Route.of(ReviewEndpoints.LIST_REVIEWS, this::list),
                 Route.of(ReviewEndpoints.OPEN_REVIEW, this::open)
-                        .needs(AccessLevel.WRITE, "ask for a merge"),
+                        .needs(Privilege.WRITE, "ask for a merge"),
                 Route.of(ReviewEndpoints.SHOW_REVIEW, this::get),
                 Route.of(
                         ReviewEndpoints.LIST_REVIEW_CHANGES,
@@ -76,15 +76,28 @@ final class ReviewRoutes {
                                                 request.review(),
                                                 request.body(),
                                                 call.key()))
-                        .needs(AccessLevel.WRITE, "leave out rows"),
+                        .needs(Privilege.APPROVE, "leave out rows"),
                 Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
                 Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)
-                        .needs(AccessLevel.WRITE, "decide about conflicts"),
-                Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack),
+                        .needs(Privilege.APPROVE, "decide about conflicts"),
+                Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack)
+                        .needs(Privilege.APPROVE, "return a review"),
+                Route.of(
+                                ReviewEndpoints.APPROVE_REVIEW,
+                                (call, request) ->
+                                        reviews.approve(
+                                                call.principal(),
+                                                request.graph(),
+                                                request.review(),
+                                                request.body(),
+                                                call.key()))
+                        .needs(Privilege.APPROVE, "approve a review"),
                 Route.replying(ReviewEndpoints.MERGE_REVIEW, this::merge)
-                        .needs(AccessLevel.WRITE, "merge"),
-                Route.of(ReviewEndpoints.UNDO_REVIEW, this::undo),
-                Route.of(ReviewEndpoints.CLOSE_REVIEW, this::close));
+                        .needs(Privilege.APPROVE, "merge"),
+                Route.of(ReviewEndpoints.UNDO_REVIEW, this::undo)
+                        .needs(Privilege.WRITE, "undo a merge"),
+                Route.of(ReviewEndpoints.CLOSE_REVIEW, this::close)
+                        .needs(Privilege.READ, "close a review"));
     }
 
     private Review.Reviews list(Call call, ListReviewsRequest request) {
@@ -120,7 +133,7 @@ final class ReviewRoutes {
     }
 
     private Graph graph(Call call, String name) {
-        return core.authorizer().graph(call.principal(), AccessLevel.READ, "read a review", name);
+        return core.authorizer().graph(call.principal(), Privilege.READ, "read a review", name);
     }
 
     private Review get(Call call, OfReview request) {

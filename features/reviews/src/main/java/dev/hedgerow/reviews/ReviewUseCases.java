@@ -1,12 +1,13 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.Review.Conflicts;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
+import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
@@ -46,6 +47,7 @@ public final class ReviewUseCases {
     private final Ids ids;
     private final Events events;
     private final ReviewEffects effects;
+    private final Approvals approvals;
 
     ReviewUseCases(
             Core core,
@@ -54,6 +56,7 @@ public final class ReviewUseCases {
             Checks checks,
             Events events) {
         this.core = core;
+        this.approvals = new Approvals(core);
         this.authorizer = authorizer;
         this.once = once;
         this.events = events;
@@ -160,7 +163,7 @@ public final class ReviewUseCases {
 
     /** The same; returns the id. */
     String ask(Principal principal, String graph, OpenRequest request, Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, "ask for a merge", graph);
+        Graph open = authorizer.graph(principal, Privilege.WRITE, "ask for a merge", graph);
         String act = "review %s %s".formatted(open.id(), request);
         // an automatic merge can have deleted the branch since
         Optional<String> earlier = once.of(open.id()).previousResult(principal, key, act);
@@ -192,7 +195,22 @@ public final class ReviewUseCases {
                         Optional.empty(),
                         Optional.empty());
         return once.of(open.id())
-                .execute(principal, key, act, tx -> ReviewStore.ask(tx, events, open, asked))
+                .execute(
+                        principal,
+                        key,
+                        act,
+                        tx -> {
+                            String id = ReviewStore.ask(tx, events, open, asked);
+                            core.audit()
+                                    .record(
+                                            tx,
+                                            principal,
+                                            "open a review",
+                                            open.entry().name(),
+                                            id,
+                                            asked.commit().toString());
+                            return id;
+                        })
                 .text();
     }
 
@@ -213,7 +231,7 @@ public final class ReviewUseCases {
             Optional<State> state,
             Optional<String> before,
             int limit) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "list reviews", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "list reviews", graph);
         ReviewStore.Found found;
         try (var snapshot = core.store().snapshot()) {
             found = ReviewStore.list(snapshot, open.id(), state, before, limit);
@@ -231,7 +249,7 @@ public final class ReviewUseCases {
     }
 
     public dev.hedgerow.api.Review get(Principal principal, String graph, String id) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read a review", graph);
         Review review = find(open, id);
         return view(open, review, effect(principal, open, review), true);
     }
@@ -242,7 +260,20 @@ public final class ReviewUseCases {
             Optional<dev.hedgerow.api.Review.Effect> effect,
             boolean isWhole) {
         try (var now = core.store().snapshot()) {
-            return ReviewViews.review(now, graph, review, effect, isWhole);
+            return ReviewViews.review(
+                    now,
+                    graph,
+                    review,
+                    effect,
+                    isWhole,
+                    effect.filter(_ -> isWhole)
+                            .flatMap(each ->
+                                    approvals.view(
+                                            now,
+                                            graph,
+                                            review,
+                                            GraphUseCases.commit(each.fromCommit()),
+                                            each.decisions())));
         }
     }
 
@@ -297,10 +328,33 @@ public final class ReviewUseCases {
                 .resolving(ReviewStore.resolutions(decisions));
     }
 
+    /**
+     * Approves the commits and decisions that the caller has seen.
+     *
+     * @throws HedgerowException FORBIDDEN for a token or an author; PRECONDITION_FAILED
+     */
+    dev.hedgerow.api.Review approve(
+            Principal principal,
+            String graph,
+            String id,
+            dev.hedgerow.api.Review.ApproveReview seen,
+            Optional<String> key) {
+        Graph open = authorizer.graph(principal, Privilege.APPROVE, "approve a review", graph);
+        var _ =
+                change(
+                        principal,
+                        graph,
+                        id,
+                        new Action("approve a review", seen.toString(), key),
+                        (tx, changed) ->
+                                approvals.add(tx, principal, open, changed.review(), seen));
+        return get(principal, graph, id);
+    }
+
     /** A page of the conflicts of a review, each with its decision. */
     public Conflicts conflicts(
             Principal principal, String graph, String id, Optional<String> after, int limit) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read a review", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read a review", graph);
         Review review = requireOpen(find(open, id));
         // most reviews have none, which their cached effect tells
         Optional<MergeUseCases.Effect> clean =
@@ -428,7 +482,7 @@ public final class ReviewUseCases {
             String id,
             Action action,
             BiFunction<Transaction, Changed, Review> change) {
-        Graph open = authorizer.graph(principal, AccessLevel.WRITE, action.name(), graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, action.name(), graph);
         var keys = once.of(open.id());
         keys.execute(
                 principal,
@@ -442,10 +496,21 @@ public final class ReviewUseCases {
                     boolean own =
                             action.name().startsWith("close")
                                     && open.findBranch(tx, review.from())
-                                            .filter(from -> Authorizer.mayWrite(principal, from))
+                                            .filter(from ->
+                                                    Authorizer.allows(
+                                                            principal,
+                                                            Privilege.WRITE,
+                                                            open.entry(),
+                                                            from))
                                             .isPresent();
                     if (!own) {
-                        var _ = authorizer.branch(principal, action.name(), graph, review.into());
+                        var _ =
+                                authorizer.branch(
+                                        principal,
+                                        Privilege.APPROVE,
+                                        action.name(),
+                                        graph,
+                                        review.into());
                     }
                     Review next = change.apply(tx, new Changed(open.id(), review));
                     if (next.state() == State.RETURNED
@@ -453,6 +518,9 @@ public final class ReviewUseCases {
                                     && !review.author().equals(principal.actor()))) {
                         ReviewNotes.hold(
                                 tx, open.id(), review.from(), Optional.of(principal.actor()));
+                    }
+                    if (next.state() == State.RETURNED) {
+                        ReviewNotes.putApprovals(tx, open.id(), id, List.of());
                     }
                     ReviewStore.put(tx, events, open.id(), next);
                     return id;

@@ -27,7 +27,8 @@ final class ReviewViews {
             Graph graph,
             ReviewUseCases.Review review,
             Optional<Review.Effect> effect,
-            boolean isWhole) {
+            boolean isWhole,
+            Optional<Review.Approvals> approvals) {
         return new Review(
                 review.id(),
                 graph.entry().name(),
@@ -56,7 +57,8 @@ final class ReviewViews {
                         : Optional.empty(),
                 review.state().isOpen()
                         ? ReviewNotes.notAutomatic(now, graph.id(), review.id())
-                        : Optional.empty());
+                        : Optional.empty(),
+                approvals);
     }
 
     /**

@@ -6,11 +6,11 @@ import dev.hedgerow.api.ReviewEndpoints.ChangeRulesRequest;
 import dev.hedgerow.api.Rules;
 import dev.hedgerow.api.Rules.GraphRules;
 import dev.hedgerow.api.Rules.MergeRule;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
@@ -49,17 +49,14 @@ final class RuleRoutes {
         return List.of(
                 Route.of(ReviewEndpoints.SHOW_RULES, this::show),
                 Route.of(ReviewEndpoints.CHANGE_RULES, this::change)
-                        .needs(AccessLevel.ADMINISTER, "change the rules"));
+                        .needs(Privilege.ADMINISTER, "change the rules")
+                        .auditedByItself());
     }
 
     private GraphRules show(Call call, OfGraph request) {
         Graph graph =
                 core.authorizer()
-                        .graph(
-                                call.principal(),
-                                AccessLevel.READ,
-                                "read the rules",
-                                request.graph());
+                        .graph(call.principal(), Privilege.READ, "read the rules", request.graph());
         return core.store().transact(tx -> read(tx, graph.id()));
     }
 
@@ -83,14 +80,7 @@ final class RuleRoutes {
 
     private GraphRules change(Call call, ChangeRulesRequest request) {
         Principal principal = call.principal();
-        Graph graph =
-                core.authorizer()
-                        .graph(
-                                principal,
-                                AccessLevel.ADMINISTER,
-                                "change the rules",
-                                request.graph());
-        core.authorizer().checkAllBranches(principal, "change the rules");
+        Graph graph = core.authorizer().whole(principal, "change the rules", request.graph());
         Rules.ChangeRules body = request.body();
         var _ =
                 core.once()
@@ -127,6 +117,18 @@ final class RuleRoutes {
                                                             name(label),
                                                             Optional.ofNullable(property)
                                                                     .map(RuleRoutes::name)));
+                                    core.audit()
+                                            .record(
+                                                    tx,
+                                                    principal,
+                                                    "change the rules",
+                                                    graph.entry().name(),
+                                                    String.join(
+                                                            ", ",
+                                                            body.merges()
+                                                                    .orElse(Map.of())
+                                                                    .keySet()),
+                                                    "");
                                     GraphRules all = read(tx, graph.id());
                                     if (all.merges().size()
                                                     + all.lifetimes().size()
@@ -155,6 +157,12 @@ final class RuleRoutes {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
                     "Only a protected branch has a rule for merges: protect '%s' first"
+                            .formatted(branch));
+        }
+        if (rule != null && graph.findBranch(tx, branch).orElseThrow().rules().approvals() > 0) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "'%s' needs approvals, so nothing is merged into it automatically"
                             .formatted(branch));
         }
         ReviewNotes.putRule(

@@ -4,12 +4,12 @@ import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Connectors;
 import dev.hedgerow.connectors.FileSnapshot;
 import dev.hedgerow.connectors.SourceSchema;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.EventType;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.egress.AllowedLocations;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.graph.Branch;
@@ -150,13 +150,7 @@ final class SourceContext {
 
     static Principal principal(Graph graph) {
         String account = "sources of " + graph.entry().tenant();
-        return new Principal(
-                account,
-                account,
-                ACTOR,
-                graph.entry().tenant(),
-                AccessLevel.ADMINISTER,
-                Principal.Scope.TENANT);
+        return Principal.ofNode(account, ACTOR, graph.entry().tenant(), Privilege.ADMINISTER);
     }
 
     /**

@@ -8,9 +8,9 @@ import dev.hedgerow.api.SourceEndpoints.ChangeSourceRequest;
 import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.Mappings;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import java.time.Duration;
@@ -33,12 +33,14 @@ final class SourceRoutes {
         return List.of(
                 Route.of(SourceEndpoints.LIST_SOURCES, this::list),
                 Route.of(SourceEndpoints.PLAN_SOURCE, this::plan)
-                        .needs(AccessLevel.ADMINISTER, "add a source"),
+                        .needs(Privilege.ADMINISTER, "add a source"),
                 Route.of(SourceEndpoints.SHOW_SOURCE, this::show),
                 Route.of(SourceEndpoints.ADD_SOURCE, this::add)
-                        .needs(AccessLevel.ADMINISTER, "add a source"),
-                Route.of(SourceEndpoints.CHANGE_SOURCE, this::change),
-                Route.of(SourceEndpoints.REMOVE_SOURCE, this::remove));
+                        .needs(Privilege.ADMINISTER, "add a source"),
+                Route.of(SourceEndpoints.CHANGE_SOURCE, this::change)
+                        .needs(Privilege.WRITE, "change a source"),
+                Route.of(SourceEndpoints.REMOVE_SOURCE, this::remove)
+                        .needs(Privilege.ADMINISTER, "remove a source"));
     }
 
     private Source.Page list(Call call, ListSourcesRequest request) {

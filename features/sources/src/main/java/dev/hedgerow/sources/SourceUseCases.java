@@ -8,13 +8,13 @@ import dev.hedgerow.connectors.Mappings;
 import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.SourceSchema;
 import dev.hedgerow.connectors.TableMap;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -137,7 +137,7 @@ final class SourceUseCases {
                 refresh,
                 (principal, graph, branch) -> {
                     Actions.requireMain("refresh", branch);
-                    String id = steered(principal, graph, AccessLevel.ADMINISTER).id().value();
+                    String id = steered(principal, graph, Privilege.ADMINISTER).id().value();
                     var _ = context.read(now -> SourceStore.require(SourceStore.SETTINGS, now, id));
                     return new RefreshSource.Request(id, false);
                 });
@@ -146,9 +146,9 @@ final class SourceUseCases {
     /** Reads the catalog, and proposes a mapping or completes one. Changes nothing. */
     public Proposal plan(Principal principal, Upstream upstream) {
         // tables and the operator's directories belong to no graph
-        authorizer.checkTenant(principal, AccessLevel.ADMINISTER, "add a source");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "add a source");
         if (SourceContext.isTable(upstream.address())) {
-            authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "follow a table");
+            authorizer.checkOperator(principal, Privilege.ADMINISTER, "follow a table");
         }
         return planner.plan(principal, upstream);
     }
@@ -164,7 +164,7 @@ final class SourceUseCases {
             Upstream upstream,
             Policy policy,
             Optional<String> key) {
-        Graph open = authorizer.graph(principal, AccessLevel.ADMINISTER, "add a source", graph);
+        Graph open = authorizer.graph(principal, Privilege.ADMINISTER, "add a source", graph);
         require(
                 !policy.quiet().isNegative()
                         && policy.quiet().compareTo(policy.limit()) <= 0
@@ -192,7 +192,7 @@ final class SourceUseCases {
                                             authorizer.graph(
                                                     tx,
                                                     principal,
-                                                    AccessLevel.ADMINISTER,
+                                                    Privilege.ADMINISTER,
                                                     "add a source",
                                                     id);
                                     var _ =
@@ -211,19 +211,19 @@ final class SourceUseCases {
      * @throws HedgerowException NOT_FOUND if the graph has no source
      */
     public Source show(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, AccessLevel.READ, "read sources", graph);
+        Graph open = authorizer.graph(principal, Privilege.READ, "read sources", graph);
         return context.read(now -> view(now, open.entry(), true));
     }
 
     /** The sources of the caller's graphs, by the name of the graph. */
     public List<Source> list(
             Principal principal, Optional<String> graph, Optional<String> after, int limit) {
-        authorizer.check(principal, AccessLevel.READ, "read sources");
+        authorizer.check(principal, Privilege.READ, "read sources");
         Optional<Set<String>> only =
                 graph.map(name ->
                         Set.of(
                                 authorizer
-                                        .graph(principal, AccessLevel.READ, "read sources", name)
+                                        .graph(principal, Privilege.READ, "read sources", name)
                                         .id()
                                         .value()));
         return context.read(now ->
@@ -316,7 +316,7 @@ final class SourceUseCases {
                 steered(
                                 principal,
                                 graph,
-                                action == Action.TOUCH ? AccessLevel.WRITE : AccessLevel.ADMINISTER)
+                                action == Action.TOUCH ? Privilege.WRITE : Privilege.ADMINISTER)
                         .id()
                         .value();
         var _ =
@@ -332,10 +332,8 @@ final class SourceUseCases {
         return show(principal, id);
     }
 
-    private Graph steered(Principal principal, String graph, AccessLevel needed) {
-        Graph open = authorizer.branch(principal, "change a source", graph, Branch.MAIN);
-        authorizer.check(principal, needed, "change a source");
-        return open;
+    private Graph steered(Principal principal, String graph, Privilege needed) {
+        return authorizer.branch(principal, needed, "change a source", graph, Branch.MAIN);
     }
 
     private void act(Transaction tx, Principal principal, String id, Action action) {
@@ -381,7 +379,7 @@ final class SourceUseCases {
      * replication slot with it.
      */
     public void remove(Principal principal, String graph, Optional<String> key) {
-        Graph open = steered(principal, graph, AccessLevel.ADMINISTER);
+        Graph open = steered(principal, graph, Privilege.ADMINISTER);
         String id = open.id().value();
         String branch =
                 once.execute(

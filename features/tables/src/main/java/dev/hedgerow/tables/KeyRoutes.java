@@ -5,8 +5,8 @@ import dev.hedgerow.api.AccessKey.CreateKey;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.api.TableEndpoints.OfKey;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.tables.TableKeys.TableKey;
 import java.time.Duration;
@@ -24,8 +24,9 @@ final class KeyRoutes {
         return List.of(
                 Route.of(TableEndpoints.LIST_KEYS, this::list),
                 Route.of(TableEndpoints.CREATE_KEY, this::create)
-                        .needs(AccessLevel.ADMINISTER, "create access keys"),
-                Route.of(TableEndpoints.REVOKE_KEY, this::revoke));
+                        .needs(Privilege.ADMINISTER, "create access keys"),
+                Route.of(TableEndpoints.REVOKE_KEY, this::revoke)
+                        .needs(Privilege.ADMINISTER, "revoke access keys"));
     }
 
     private AccessKey create(Call call, CreateKey body) {

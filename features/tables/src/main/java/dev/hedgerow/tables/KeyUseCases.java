@@ -1,11 +1,11 @@
 package dev.hedgerow.tables;
 
 import dev.hedgerow.api.AccessKey;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.TokenUseCases;
 import dev.hedgerow.kernel.Failure;
@@ -64,7 +64,7 @@ final class KeyUseCases {
      * secret.
      */
     public AccessKey create(Principal principal, KeyRequest requested, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "create access keys");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "create access keys");
         TableKey made = checked(principal, requested);
         String secret = keys.newSecret();
         IdempotentExecutor.IdempotentResult idempotentResult =
@@ -140,13 +140,13 @@ final class KeyUseCases {
 
     /** The keys after the id, oldest first. */
     public List<AccessKey> list(Principal principal, Optional<String> after, int limit) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "list access keys");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "list access keys");
         return keys.list(after, limit).stream().map(key -> shown(key, Optional.empty())).toList();
     }
 
     /** Revokes the key and returns its name. The next request with it is refused. */
     public String revoke(Principal principal, String id, Optional<String> key) {
-        authorizer.checkOperator(principal, AccessLevel.ADMINISTER, "revoke access keys");
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "revoke access keys");
         String name = removed(principal, id, key);
         LOG.log(Level.INFO, "access key {0} of {1} revoked by {2}", id, name, principal.actor());
         return name;

@@ -1,6 +1,6 @@
 package dev.hedgerow.tables;
 
-import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.dynamodb.ApiAction;
 import dev.hedgerow.dynamodb.ApiAction.Access;
 import java.util.List;
@@ -19,16 +19,16 @@ final class TableActions {
     private TableActions() {}
 
     /** The access level that an operation needs. An unknown operation needs the highest. */
-    public static AccessLevel needed(String operation) {
+    public static Privilege needed(String operation) {
         return ApiAction.operation(operation)
                 .map(ApiAction::access)
                 .map(access ->
                         switch (access) {
-                            case READ -> AccessLevel.READ;
-                            case WRITE -> AccessLevel.WRITE;
-                            case ADMINISTER -> AccessLevel.ADMINISTER;
+                            case READ -> Privilege.READ;
+                            case WRITE -> Privilege.WRITE;
+                            case ADMINISTER -> Privilege.ADMINISTER;
                         })
-                .orElse(AccessLevel.ADMINISTER);
+                .orElse(Privilege.ADMINISTER);
     }
 
     /** Whether an access key may have this word. */

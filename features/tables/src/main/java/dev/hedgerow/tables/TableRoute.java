@@ -3,6 +3,7 @@ package dev.hedgerow.tables;
 import dev.hedgerow.api.TableEndpoints;
 import dev.hedgerow.api.TableEndpoints.OfAction;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import java.util.List;
@@ -20,7 +21,9 @@ final class TableRoute {
     }
 
     public List<Route> routes() {
-        return List.of(Route.replying(TableEndpoints.USE_TABLES, this::run));
+        return List.of(
+                Route.replying(TableEndpoints.USE_TABLES, this::run)
+                        .needs(Privilege.READ, "use tables"));
     }
 
     private Reply run(Call call, OfAction request) {

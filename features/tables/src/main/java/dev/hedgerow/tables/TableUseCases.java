@@ -1,11 +1,11 @@
 package dev.hedgerow.tables;
 
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.dynamodb.Permission;
 import dev.hedgerow.dynamodb.TableRanges;
@@ -55,8 +55,8 @@ final class TableUseCases {
      */
     public byte[] run(Principal principal, String operation, byte[] body, Optional<String> key) {
         checkRight(principal, operation);
-        AccessLevel needed = TableActions.needed(operation);
-        if (needed == AccessLevel.READ || key.isEmpty()) {
+        Privilege needed = TableActions.needed(operation);
+        if (needed == Privilege.READ || key.isEmpty()) {
             return answer(operation, body);
         }
         String act =

@@ -60,10 +60,12 @@ public record Branch(
      * @param allowsSelfMerge whether authors may merge their own reviews although it is protected
      * @param isPrivate whether it belongs to its creator among the tokens that share a branch
      *     prefix
+     * @param approvals how many other people must approve a review of it
      */
-    public record Rules(boolean isProtected, boolean allowsSelfMerge, boolean isPrivate) {
+    public record Rules(
+            boolean isProtected, boolean allowsSelfMerge, boolean isPrivate, int approvals) {
         /** Every writer may change the branch. */
-        public static final Rules NONE = new Rules(false, false, false);
+        public static final Rules NONE = new Rules(false, false, false, 0);
     }
 
     /** Arranges that {@link Graph#fillIndexes} runs on a branch, durably. */

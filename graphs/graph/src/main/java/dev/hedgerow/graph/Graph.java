@@ -27,6 +27,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * One graph: writes, branches, merges, history and views. Thread-safe. {@link Graphs} creates it at
@@ -261,8 +262,9 @@ public final class Graph {
      *
      * @param selfMerge whether authors may merge their own reviews into it
      */
-    public void protect(Transaction tx, String name, boolean protect, boolean selfMerge) {
-        branches.protect(tx, name, protect, selfMerge);
+    public void protect(
+            Transaction tx, String name, boolean protect, boolean selfMerge, int approvals) {
+        branches.protect(tx, name, protect, selfMerge, approvals);
     }
 
     /** Whether any branch is protected at the reader's timestamp. */
@@ -275,8 +277,8 @@ public final class Graph {
         return MissingCommits.anyOfOthers(graphContext, in, of);
     }
 
-    /** Whether the actor has made a commit that a branch contains and another one does not. */
-    public boolean hasMissingCommitBy(String actor, String in, String of) {
+    /** Whether such an actor has made a commit that a branch contains and another one does not. */
+    public boolean hasMissingCommitBy(Predicate<String> actor, String in, String of) {
         return MissingCommits.anyBy(graphContext, in, of, actor);
     }
 

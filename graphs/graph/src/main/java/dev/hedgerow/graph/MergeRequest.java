@@ -248,7 +248,8 @@ public record MergeRequest(
             String message,
             String actor,
             Optional<IdempotencyKey> idempotencyKey,
-            Optional<Part> part) {
+            Optional<Set<EntityKey>> part,
+            Consumer<Transaction> inCommit) {
         public RevertTo(
                 String branch,
                 ViewAddress at,
@@ -256,15 +257,13 @@ public record MergeRequest(
                 String message,
                 String actor,
                 Optional<IdempotencyKey> idempotencyKey) {
-            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty());
+            this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty(), _ -> {});
         }
 
-        /**
-         * The rows to revert.
-         *
-         * @param inCommit as in a merge
-         */
-        public record Part(Set<EntityKey> rows, Consumer<Transaction> inCommit) {}
+        /** The same with work in the transaction of its commit, as in a merge. */
+        public RevertTo inCommit(Consumer<Transaction> work) {
+            return new RevertTo(branch, at, ifHead, message, actor, idempotencyKey, part, work);
+        }
 
         /** A revert without conditions. */
         public static RevertTo of(String branch, ViewAddress at, String actor) {

@@ -86,6 +86,8 @@ public enum GraphFormat {
     private final String title;
     private final String extensions;
     private final Pattern head;
+
+    @SuppressWarnings("ImmutableEnumChecker")
     private final @Nullable BiConsumer<List<GraphFile>, GraphSink> reader;
 
     /**

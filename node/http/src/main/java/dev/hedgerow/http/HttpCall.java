@@ -143,6 +143,11 @@ public final class HttpCall {
         return head.origin();
     }
 
+    /** The address of the other end; empty for a call of {@link LocalRequests}. */
+    public Optional<String> peer() {
+        return head.peer();
+    }
+
     public boolean hasBody() {
         return content.present();
     }
@@ -200,7 +205,12 @@ public final class HttpCall {
     }
 
     /** Method, path and headers. Header names are in lower case. */
-    record Head(String method, String path, Map<String, String> headers, String origin) {}
+    record Head(
+            String method,
+            String path,
+            Map<String, String> headers,
+            String origin,
+            Optional<String> peer) {}
 
     /** Reads the body. */
     interface Content {

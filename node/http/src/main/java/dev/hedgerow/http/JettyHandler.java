@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Handler;
@@ -212,7 +213,11 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                                 request.getHttpURI().getAuthority());
         var head =
                 new HttpCall.Head(
-                        request.getMethod(), request.getHttpURI().getPath(), headers, origin);
+                        request.getMethod(),
+                        request.getHttpURI().getPath(),
+                        headers,
+                        origin,
+                        Optional.of(Request.getRemoteAddr(request)));
         return new HttpCall(
                 head,
                 found.parameters(),

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Requests to the routes of this process without a connection. They pass the same checks as others,
@@ -60,7 +61,8 @@ public final class LocalRequests {
         request.headers().forEach((name, value) -> all.put(name.toLowerCase(Locale.ROOT), value));
         byte[] body = request.body().map(json::bytes).orElseGet(() -> new byte[0]);
         return new HttpCall(
-                new HttpCall.Head(found.route().method(), request.path(), all, ""),
+                new HttpCall.Head(
+                        found.route().method(), request.path(), all, "", Optional.empty()),
                 found.parameters(),
                 HttpCall.parsed(request.query()),
                 new LocalContent(body, request.body().isPresent()));

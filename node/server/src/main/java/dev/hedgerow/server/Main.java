@@ -246,7 +246,7 @@ public final class Main {
 
     private String signInLink(NodeFiles files, String url) {
         Principal administrator =
-                node.get().orElseThrow().core().accessTokens().caller(files.readToken());
+                node.get().orElseThrow().core().accessTokens().caller(files.readToken(), "");
         return url + "/#code=" + restContext.sessions().code(administrator);
     }
 
@@ -377,7 +377,8 @@ public final class Main {
         List<HttpRoute> rest = gateway.routes();
         var routes = new ArrayList<HttpRoute>(rest);
         routes.add(gateway.link());
-        routes.add(new McpRoute(rest, restContext::authenticate, buildVersion(), world).route());
+        routes.addAll(restContext.sessions().redirects());
+        routes.addAll(new McpRoute(rest, restContext, buildVersion(), world).routes());
         routes.addAll(
                 new StatusRoutes(
                                 new Liveness(

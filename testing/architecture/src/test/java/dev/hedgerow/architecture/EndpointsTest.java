@@ -32,7 +32,6 @@ final class EndpointsTest {
                     "for the views of the console",
                             List.of(
                                     "BEGIN_SESSION",
-                                    "END_SESSION",
                                     "WATCH_ALL",
                                     "CHECK_QUERY",
                                     "COMPARE",

@@ -191,6 +191,11 @@ final class ModulesTest {
                     Map.entry(
                             "tables",
                             Set.of("kernel", "store", "operations", "dynamodb", "api", "core")),
+                    Map.entry(
+                            "access",
+                            Set.of(
+                                    "kernel", "store", "cells", "egress", "graph", "cypher", "api",
+                                    "core")),
                     Map.entry("http", Set.of("kernel", "api", "core")),
                     Map.entry(
                             "bolt",
@@ -236,6 +241,7 @@ final class ModulesTest {
                                     "placement",
                                     "tables",
                                     "console",
+                                    "access",
                                     "http",
                                     "bolt")),
                     Map.entry("api", Set.of("kernel")),

@@ -88,12 +88,30 @@ public final class BranchCommands {
             @Option(
                             names = "--allow-self-merge",
                             description = "Let authors merge their own reviews")
-                    boolean selfMerge) {
+                    boolean selfMerge,
+            @Option(
+                            names = "--approvals",
+                            paramLabel = "N",
+                            description =
+                                    "How many other people must approve a review; default: as before")
+                    Optional<Integer> approvals) {
         return session.answer(
                 calls(graphAddress)
                         .protectBranch(
-                                name, new History.ChangeBranch(true, Optional.of(selfMerge))),
-                b -> session.print("Protected branch %s of %s".formatted(name, b.graph())));
+                                name,
+                                new History.ChangeBranch(true, Optional.of(selfMerge), approvals)),
+                b ->
+                        session.print(
+                                "Protected branch %s of %s%s"
+                                        .formatted(
+                                                name,
+                                                b.graph(),
+                                                b.approvals() == 0
+                                                        ? ""
+                                                        : "; a review needs "
+                                                                + TextFormat.plural(
+                                                                        b.approvals(),
+                                                                        "approval"))));
     }
 
     @Command(name = "unprotect", description = "Let every writer change a branch again")

@@ -8,6 +8,7 @@ import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.TextFormat;
+import java.util.List;
 import java.util.Optional;
 
 /** Prints the changes of a review, each after its id, and leaves some out. */
@@ -132,5 +133,30 @@ record ReviewChangeList(Session session, String graph, String review) {
                                                     "Nothing was left out. To let these go too, add --with-dependents"));
                         });
         return trimmed.commit().isPresent() ? 0 : 1;
+    }
+
+    /** The merge with the decisions of the review, in the form of other previews. */
+    static History.MergePreview preview(
+            Review review,
+            Review.Effect effect,
+            ChangeView.Groups groups,
+            Review.Conflicts conflicts) {
+        return new History.MergePreview(
+                review.graph(),
+                review.from(),
+                review.into(),
+                effect.fromCommit(),
+                effect.intoCommit(),
+                groups.summary(),
+                List.of(),
+                effect.schema().stream().map(Review.SchemaChange::change).toList(),
+                conflicts.conflicts().stream()
+                        .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
+                        .map(Review.ReviewConflict::conflict)
+                        .toList(),
+                effect.openConflicts(),
+                effect.violations(),
+                conflicts.next().isPresent(),
+                conflicts.next());
     }
 }

@@ -46,6 +46,18 @@ public final class ReviewCommands implements PlainCommand.Group {
     public List<PlainCommand> plainCommands() {
         return List.of(
                 PlainCommand.of(
+                                "approve",
+                                ReviewEndpoints.APPROVE_REVIEW,
+                                "Approve a review, as a user who has signed in")
+                        .saying(r ->
+                                "Approved %s. %s"
+                                        .formatted(
+                                                r.id(),
+                                                r.approvals()
+                                                        .map(ReviewCommands::describe)
+                                                        .orElse(""))
+                                        .strip()),
+                PlainCommand.of(
                                 "undo",
                                 ReviewEndpoints.UNDO_REVIEW,
                                 "Open a review that undoes a merged one")
@@ -150,10 +162,11 @@ public final class ReviewCommands implements PlainCommand.Group {
         new MergeCommands(session)
                 .print(
                         "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
-                        preview(review, effect, groups, conflicts),
+                        ReviewChangeList.preview(review, effect, groups, conflicts),
                         () -> changes.printFirst(groups));
         printDecisions(conflicts);
         printChecks(effect);
+        review.approvals().map(ReviewCommands::describe).ifPresent(session::print);
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
@@ -166,6 +179,16 @@ public final class ReviewCommands implements PlainCommand.Group {
             session.print(nextStep(review, effect));
         }
         return 0;
+    }
+
+    private static String describe(Review.Approvals approvals) {
+        return "It has %d of %s%s"
+                .formatted(
+                        approvals.users().size(),
+                        TextFormat.plural(approvals.needed(), "needed approval"),
+                        approvals.users().isEmpty()
+                                ? ""
+                                : ": " + String.join(", ", approvals.users()));
     }
 
     private void printChecks(Review.Effect effect) {
@@ -185,31 +208,6 @@ public final class ReviewCommands implements PlainCommand.Group {
         if (!names.isEmpty()) {
             session.print(title + String.join(", ", names));
         }
-    }
-
-    /** The merge with the decisions of the review, in the form of other previews. */
-    private static History.MergePreview preview(
-            Review review,
-            Review.Effect effect,
-            ChangeView.Groups groups,
-            Review.Conflicts conflicts) {
-        return new History.MergePreview(
-                review.graph(),
-                review.from(),
-                review.into(),
-                effect.fromCommit(),
-                effect.intoCommit(),
-                groups.summary(),
-                List.of(),
-                effect.schema().stream().map(Review.SchemaChange::change).toList(),
-                conflicts.conflicts().stream()
-                        .filter(each -> each.decision().isEmpty() && effect.openConflicts() > 0)
-                        .map(Review.ReviewConflict::conflict)
-                        .toList(),
-                effect.openConflicts(),
-                effect.violations(),
-                conflicts.next().isPresent(),
-                conflicts.next());
     }
 
     private void printDecisions(Review.Conflicts conflicts) {
@@ -238,6 +236,9 @@ public final class ReviewCommands implements PlainCommand.Group {
                         + (effect.decisions().isEmpty()
                                 ? ""
                                 : " --if-decisions " + effect.decisions());
+        if (review.approvals().filter(all -> all.users().size() < all.needed()).isPresent()) {
+            return "Approve it with: " + merge.replace("review merge", "review approve");
+        }
         String advice =
                 effect.failedChecks().size() > effect.checksNotRun().size()
                         ? "See the rows with 'hedgerow check run %s@%s'"

@@ -84,8 +84,13 @@ public final class TokenCommands implements PlainCommand.Group {
             @Option(
                             names = "--valid",
                             paramLabel = "TIME",
-                            description = "How long, such as 12h or 30d; default: never expires")
-                    Optional<String> valid) {
+                            description =
+                                    "How long, such as 12h or 30d; default: never expires; a user's token needs it")
+                    Optional<String> valid,
+            @Option(
+                            names = "--ownerless",
+                            description = "After a login, create one that does not depend on you")
+                    boolean ownerless) {
         var requested =
                 new Token.CreateToken(
                         name,
@@ -93,7 +98,8 @@ public final class TokenCommands implements PlainCommand.Group {
                         Optional.ofNullable(graphs),
                         branches,
                         Optional.ofNullable(queries),
-                        valid.map(text -> Durations.parse(text).toSeconds()));
+                        valid.map(text -> Durations.parse(text).toSeconds()),
+                        Optional.of(true).filter(_ -> ownerless));
         Token made = session.node().call(AccessEndpoints.CREATE_TOKEN, requested);
         return session.answer(made, this::print);
     }
@@ -127,18 +133,45 @@ public final class TokenCommands implements PlainCommand.Group {
     }
 
     private int revoked(Token.Revoked revoked) {
-        revoked.unconfirmed()
-                .ifPresent(nodes ->
-                        session.terminal()
-                                .err()
-                                .printf(
-                                        "Not confirmed by %s. They refuse the token after registry-grace at the latest.%n",
-                                        String.join(", ", nodes)));
+        session.warnOfUnconfirmed(revoked.unconfirmed());
         return session.answer(
                 revoked, r -> session.print("Revoked %s of %s".formatted(r.id(), r.name())));
     }
 
     private static String describe(Token.Self self) {
+        if (self.grants().isEmpty()) {
+            return own(self);
+        }
+        var text =
+                new StringBuilder(
+                        self.user().equals(Optional.of(self.name()))
+                                ? "%s of the tenant %s".formatted(self.name(), self.tenant())
+                                : own(self) + ", within the grants of its owner");
+        self.grants()
+                .get()
+                .forEach(each ->
+                        text.append(
+                                "%n  %s: %s on %s%s%s"
+                                        .formatted(
+                                                each.rule(),
+                                                String.join(", ", each.actions()),
+                                                String.join(", ", each.graphs()),
+                                                each.branches().equals(List.of("*"))
+                                                        ? ""
+                                                        : ", branches "
+                                                                + String.join(
+                                                                        ", ", each.branches()),
+                                                each.queries().isEmpty()
+                                                        ? ""
+                                                        : ", queries "
+                                                                + String.join(
+                                                                        ", ", each.queries()))));
+        return self.grants().get().isEmpty()
+                ? text + "\n  No rule of the policy gives a grant."
+                : text.toString();
+    }
+
+    private static String own(Token.Self self) {
         return "%s of the tenant %s, to %s %s"
                 .formatted(
                         self.name(),

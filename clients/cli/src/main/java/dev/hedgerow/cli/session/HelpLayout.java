@@ -33,7 +33,10 @@ public final class HelpLayout {
                             "branch merge tag log diff revert cherry-pick review rule",
                             "check release history"),
                     new Section("Automation", "", "source schedule webhook"),
-                    new Section("Agents and access", "mcp token", ""),
+                    new Section(
+                            "Agents and access",
+                            "mcp token",
+                            "login logout user policy oidc audit"),
                     new Section("DynamoDB API", "", "table"),
                     new Section(
                             "Servers", "", "doctor config backup operation cluster fleet tenant"));

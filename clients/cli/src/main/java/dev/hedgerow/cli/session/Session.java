@@ -62,17 +62,66 @@ public final class Session {
             found =
                     managed(Map.of())
                             .map(each -> each.client(Optional.empty()))
-                            .orElseGet(
-                                    () -> HedgerowClient.connect(address(), world, RETRY_TIMEOUT));
+                            .orElseGet(this::connect);
             node = found;
         }
         return found;
     }
 
+    private HedgerowClient connect() {
+        HedgerowClient client = HedgerowClient.connect(address(), world, RETRY_TIMEOUT);
+        return login().map(url ->
+                        client.withTokens(() ->
+                                SavedLogin.token(
+                                        SavedLogin.file(this), url, world.clock().instant())))
+                .orElse(client);
+    }
+
+    /** The node of {@code hedgerow login}, unless the command names a token or another node. */
+    private Optional<String> login() {
+        Address.AddressOptions wish = options.wish();
+        if (wish.data().isPresent()
+                || wish.token()
+                        .or(() -> variable("HEDGEROW_TOKEN"))
+                        .filter(text -> !text.isBlank())
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        Optional<String> named =
+                wish.url().or(() -> variable("HEDGEROW_URL")).filter(text -> !text.isBlank());
+        return SavedLogin.read(SavedLogin.file(this))
+                .map(SavedLogin::url)
+                .filter(url ->
+                        named.isEmpty() || Address.urls(named.get()).contains(Address.url(url)));
+    }
+
+    /** A client for a node that sends this token, or none. */
+    public HedgerowClient connect(String url, Optional<String> token) {
+        return HedgerowClient.connect(
+                Address.find(
+                                new Address.AddressOptions(
+                                        Optional.of(url), Optional.empty(), Optional.empty()),
+                                environment)
+                        .withToken(token),
+                world,
+                RETRY_TIMEOUT);
+    }
+
     private Address address() {
         Address found = address;
         if (found == null) {
-            found = Address.find(options.wish(), environment);
+            Address.AddressOptions wish = options.wish();
+            found =
+                    Address.find(
+                            new Address.AddressOptions(
+                                    wish.url()
+                                            .or(() ->
+                                                    variable("HEDGEROW_URL").isPresent()
+                                                            ? Optional.empty()
+                                                            : login()),
+                                    wish.token(),
+                                    wish.data()),
+                            environment);
             address = found;
         }
         return found;
@@ -110,6 +159,16 @@ public final class Session {
         } else {
             table.print(terminal);
         }
+    }
+
+    /** Says on standard error which nodes have not confirmed a revocation. */
+    public void warnOfUnconfirmed(Optional<List<String>> nodes) {
+        nodes.ifPresent(names ->
+                terminal()
+                        .err()
+                        .printf(
+                                "Not confirmed by %s. It holds there after registry-grace at the latest.%n",
+                                String.join(", ", names)));
     }
 
     /** Says on standard error which cells are missing in a list. */

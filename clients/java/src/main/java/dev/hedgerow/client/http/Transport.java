@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -65,6 +66,7 @@ public final class Transport {
     private final Duration patience;
     private final HttpClient http;
     private final HealthChecks healthChecks;
+    private volatile Optional<Supplier<String>> tokens = Optional.empty();
     private volatile boolean reached;
 
     /** The index of the URL that answered last. */
@@ -97,6 +99,11 @@ public final class Transport {
         }
         this.http = client.build();
         this.healthChecks = new HealthChecks(http, environment);
+    }
+
+    /** Asks for the token at each request from now on. */
+    public void useTokens(Supplier<String> current) {
+        tokens = Optional.of(current);
     }
 
     public Address address() {
@@ -159,7 +166,9 @@ public final class Transport {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(URI.create(address.url() + path))
                         .header("User-Agent", "hedgerow-client");
-        address.token().ifPresent(t -> request.header("Authorization", "Bearer " + t));
+        tokens.map(Supplier::get)
+                .or(address::token)
+                .ifPresent(t -> request.header("Authorization", "Bearer " + t));
         return request;
     }
 

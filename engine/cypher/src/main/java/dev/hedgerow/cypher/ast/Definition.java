@@ -3,6 +3,7 @@ package dev.hedgerow.cypher.ast;
 import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.cypher.SchemaRule.Command;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,12 @@ public record Definition(
      */
     public Command bind(Map<String, ? extends @Nullable Object> parameters) {
         Command named = named(parameters);
+        if (named instanceof Command.ChangeUser user
+                && options instanceof Expression.ListLiteral(List<Expression> passwords)) {
+            return user.with(
+                    user.name(),
+                    passwords.stream().map(each -> password(each, parameters)).toList());
+        }
         return options != null
                         && named instanceof Command.Create(SchemaRule rule, boolean ifNotExists)
                 ? new Command.Create(
@@ -54,9 +61,22 @@ public record Definition(
             case Command.Create(SchemaRule rule, boolean ifNotExists) ->
                     new Command.Create(rule.with(text, rule.options()), ifNotExists);
             case Command.Drop drop -> new Command.Drop(text, drop.isIndex(), drop.ifExists());
+            case Command.ChangeUser user -> user.with(text, user.passwords());
             case Command.CreateDatabase create ->
                     new Command.CreateDatabase(text, create.ifNotExists());
             case Command.DropDatabase drop -> new Command.DropDatabase(text, drop.ifExists());
         };
+    }
+
+    private static String password(
+            Expression given, Map<String, ? extends @Nullable Object> parameters) {
+        if ((given instanceof Expression.Parameter parameter
+                        ? parameters.get(parameter.name())
+                        : ((Expression.Literal) given).value())
+                instanceof String text) {
+            return text;
+        }
+        throw CypherError.INVALID_ARGUMENT_VALUE.of(
+                "The parameter of a password needs a string as its value.");
     }
 }

@@ -209,7 +209,7 @@ final class ClauseBuilder {
                 SourcePositions.of(context));
     }
 
-    private Projection projection(ReturnBodyContext context, boolean with) {
+    Projection projection(ReturnBodyContext context, boolean with) {
 
         List<ReturnItemContext> columns = context.returnItems().returnItem();
         if (columns.size() > COLUMNS_MAX) {

@@ -4,8 +4,12 @@ import dev.hedgerow.cypher.CypherError;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Statement;
 import dev.hedgerow.cypher.value.Budget;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
@@ -33,6 +37,10 @@ public final class CypherParser {
     /** The parser needs some microseconds for a token. */
     private static final int TOKEN_STEPS = 32;
 
+    private static final Pattern OF_USER =
+            Pattern.compile(
+                    "(?i)\\b(?:(?:CREATE|REPLACE|ALTER|ALTER\\s++CURRENT)\\s++USER|(?:SET|PLAINTEXT|ENCRYPTED)\\s++PASSWORD)\\b(?!\\s*+[.=:+])");
+
     private CypherParser() {}
 
     /**
@@ -47,6 +55,27 @@ public final class CypherParser {
      *     DEADLINE_EXCEEDED
      */
     public static Parsed parse(String text, Budget budget) {
+        try {
+            return parsed(text, budget);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.CYPHER_INVALID
+                    || withoutPassword(text).equals(text)
+                    || "UnsupportedCommand".equals(e.context().get("detail"))) {
+                throw e;
+            }
+            throw CypherError.UNEXPECTED_SYNTAX.at(
+                    Position.START,
+                    "This is no valid command for a user, such as CREATE USER name SET PASSWORD $password. Its text is not shown.");
+        }
+    }
+
+    /** A text that may be shown: it ends where a command for a user begins, also a wrong one. */
+    public static String withoutPassword(String text) {
+        Matcher command = OF_USER.matcher(text);
+        return command.find() ? text.substring(0, command.end()) + " …" : text;
+    }
+
+    private static Parsed parsed(String text, Budget budget) {
         StatementContext statement = statement(text, budget);
         var clauses = new ClauseBuilder(budget);
         Statement parsed =

@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AlterCurrentUserContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.AlterUserContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandNameExpressionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CommandNodePatternContext;
@@ -39,14 +41,17 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateDatabaseContext
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndexContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateIndex_Context;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateLookupIndexContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.CreateUserContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropConstraintContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropDatabaseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropIndexContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.DropUserContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MapContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MultiLabelNodePatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.MultiRelTypeRelPatternContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.PropertyListContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowUsersContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameOrParameterContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicNameStringContext;
@@ -82,6 +87,14 @@ final class DefinitionBuilder {
                     index.LOOKUP() != null ? lookup(index.createLookupIndex()) : index(index);
             case CreateConstraintContext constraint -> constraint(constraint);
             case CreateDatabaseContext database -> database(database);
+            case ShowUsersContext users
+                    when users.AUTH() == null && users.WITH() == null && users.AS() == null ->
+                    new ShowBuilder(clauses).users(users);
+            case CreateUserContext user ->
+                    UserBuilder.create(user, create != null && create.REPLACE() != null);
+            case AlterCurrentUserContext user -> UserBuilder.own(user);
+            case AlterUserContext user -> UserBuilder.change(Command.ChangeUser.Verb.ALTER, user);
+            case DropUserContext user -> UserBuilder.change(Command.ChangeUser.Verb.DROP, user);
             case DropDatabaseContext database -> database(database);
             case DropIndexContext drop ->
                     drop(drop.commandNameExpression(), true, drop.IF() != null);
@@ -91,7 +104,7 @@ final class DefinitionBuilder {
             case null, default ->
                     throw CypherError.UNSUPPORTED_COMMAND.at(
                             SourcePositions.of(context),
-                            "This administration command is not supported. Manage graphs and tokens with the command line or REST.");
+                            "This administration command is not supported. Manage graphs and tokens with the command line or REST. The policy replaces roles and privileges: see 'hedgerow policy'.");
         };
     }
 

@@ -9,6 +9,7 @@ import dev.hedgerow.cypher.ast.Expression.Variable;
 import dev.hedgerow.cypher.ast.Keywords;
 import dev.hedgerow.cypher.ast.Position;
 import dev.hedgerow.cypher.ast.Projection;
+import dev.hedgerow.cypher.ast.Query;
 import dev.hedgerow.cypher.procedure.DbmsProcedures;
 import dev.hedgerow.cypher.procedure.ShowProcedures;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ComposableCommandClau
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ComposableShowCommandClausesContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ExecutableByContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.NodeEntityContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ReturnClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowCommandYieldWhereContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowConstraintCommandContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowConstraintEntityContext;
@@ -34,9 +36,11 @@ import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowFunctionsContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowIndexCommandContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowProceduresContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowTransactionsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.ShowUsersContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.StringsOrExpressionContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.SymbolicAliasNameOrParameterContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.TerminateTransactionsContext;
+import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.WhereClauseContext;
 import org.neo4j.cypher.internal.parser.v25.Cypher25Parser.YieldClauseContext;
 
 /** Rewrites {@code SHOW} to the call of a hidden procedure, a {@code WITH} and a {@code RETURN}. */
@@ -90,8 +94,21 @@ final class ShowBuilder {
             case null, default ->
                     throw CypherError.UNSUPPORTED_COMMAND.at(
                             SourcePositions.of(context),
-                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES, FUNCTIONS, DATABASES, TRANSACTIONS and the CURRENT USER.");
+                            "This command is not supported. SHOW lists INDEXES, CONSTRAINTS, PROCEDURES, FUNCTIONS, DATABASES, TRANSACTIONS, USERS and the CURRENT USER. For roles and privileges, see 'hedgerow policy'.");
         };
+    }
+
+    /** The grammar has it as a command, with a {@code RETURN} of its own. */
+    Query users(ShowUsersContext context) {
+        ReturnClauseContext result =
+                context.showCommandYield() == null
+                        ? null
+                        : context.showCommandYield().returnClause();
+        var all = new ArrayList<>(listing(DbmsProcedures.USERS, "ALL", context, result == null));
+        if (result != null) {
+            all.add(new Clause.Return(clauses.projection(result.returnBody(), false)));
+        }
+        return new Query(List.of(new Query.Part(inYieldOrder(all))), false);
     }
 
     private List<Clause> databases(ShowDatabaseContext context, boolean isLast) {
@@ -162,9 +179,12 @@ final class ShowBuilder {
         if (user != null && user.symbolicNameString() != null) {
             throw SourcePositions.unsupported(user, "Rights belong to tokens, not to users.");
         }
-        ShowCommandYieldWhereContext end =
-                context.getRuleContext(ShowCommandYieldWhereContext.class, 0);
-        YieldClauseContext chosen = end == null ? null : end.yieldClause();
+        ParserRuleContext end =
+                context instanceof ShowUsersContext users
+                        ? users.showCommandYield()
+                        : context.getRuleContext(ShowCommandYieldWhereContext.class, 0);
+        YieldClauseContext chosen =
+                end == null ? null : end.getRuleContext(YieldClauseContext.class, 0);
         if (chosen == null && !isLast) {
             throw CypherError.UNEXPECTED_SYNTAX.at(at, "Before other clauses, SHOW needs YIELD.");
         }
@@ -202,7 +222,10 @@ final class ShowBuilder {
                         clauses.where(
                                 chosen != null
                                         ? chosen.whereClause()
-                                        : end == null ? null : end.whereClause())));
+                                        : end == null
+                                                ? null
+                                                : end.getRuleContext(
+                                                        WhereClauseContext.class, 0))));
         if (isLast) {
             all.add(new Clause.Return(QueryBuilder.projection(false, items(yields), at)));
         }

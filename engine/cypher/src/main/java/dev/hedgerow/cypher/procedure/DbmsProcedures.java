@@ -59,6 +59,27 @@ public final class DbmsProcedures {
                                 home(call));
                     });
 
+    public static final Table USERS =
+            table(
+                    "users",
+                    USER,
+                    call -> {
+                        for (List<Dbms.User> page =
+                                        call.offCpu(() ->
+                                                call.dbms().catalog().users(Optional.empty()));
+                                !page.isEmpty(); ) {
+                            page.forEach(each ->
+                                    call.emit(
+                                            each.name(),
+                                            each.groups(),
+                                            false,
+                                            each.isSuspended(),
+                                            null));
+                            Optional<String> last = Optional.of(page.getLast().name());
+                            page = call.offCpu(() -> call.dbms().catalog().users(last));
+                        }
+                    });
+
     /** Its argument is an id, a list of ids, or true for all. */
     public static final Table TRANSACTIONS =
             ShowProcedures.table(
@@ -81,7 +102,7 @@ public final class DbmsProcedures {
     }
 
     static List<Procedure> tables() {
-        return Stream.of(DATABASES, HOME_DATABASE, CURRENT_USER, TRANSACTIONS, TERMINATE)
+        return Stream.of(DATABASES, HOME_DATABASE, CURRENT_USER, USERS, TRANSACTIONS, TERMINATE)
                 .map(Table::procedure)
                 .toList();
     }

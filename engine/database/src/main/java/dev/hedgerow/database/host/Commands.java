@@ -40,6 +40,7 @@ public final class Commands {
             return switch (change) {
                 case Command.CreateDatabase create ->
                         create(call.access(), create.name(), create.ifNotExists());
+                case Command.ChangeUser user -> call.access().catalog().changeUser(user);
                 case Command.DropDatabase drop -> drop(call.access(), drop);
             };
         }
@@ -89,6 +90,7 @@ public final class Commands {
         }
         boolean changes =
                 switch (command) {
+                    case Command.ChangeUser _ -> true;
                     case Command.CreateDatabase(String name, boolean ifNotExists) ->
                             !catalog.exists(name) || skip(ifNotExists, existing(name));
                     case Command.DropDatabase(String name, boolean ifExists) ->

@@ -29,6 +29,11 @@ public record GraphPattern(String text) {
     }
 
     public boolean matches(String name) {
+        return matches(text, name);
+    }
+
+    /** The same for any text, also for the names of branches. */
+    public static boolean matches(String text, String name) {
         List<String> parts = List.of(text.split("\\*", -1));
         if (parts.size() == 1) {
             return name.equals(text);

@@ -161,7 +161,7 @@ class ApplySchemaToGraphsTest {
             var first = site.graphs.list("default", Optional.empty(), 1).getFirst();
             Graph graph = site.graphs.open(first.id());
             site.store.transact(tx -> {
-                graph.protect(tx, Branch.MAIN, true, false);
+                graph.protect(tx, Branch.MAIN, true, false, 0);
                 return true;
             });
 

@@ -3,8 +3,8 @@ package dev.hedgerow.core.rest;
 import dev.hedgerow.api.NodeStatus.Backup;
 import dev.hedgerow.api.NodeStatus.Backup.CreateBackup;
 import dev.hedgerow.api.StorageEndpoints;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.StorageUseCases;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ final class BackupRoute {
     public List<Route> routes() {
         return List.of(
                 Route.of(StorageEndpoints.BACKUP, this::backup)
-                        .needs(AccessLevel.ADMINISTER, "back up the node"));
+                        .needs(Privilege.ADMINISTER, "back up the node"));
     }
 
     private Backup backup(Call call, CreateBackup body) {

@@ -13,13 +13,13 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.ChangeBranch;
 import dev.hedgerow.api.History.CreateBranch;
 import dev.hedgerow.api.History.RevertTo;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -48,16 +48,20 @@ final class BranchRoutes {
         return List.of(
                 Route.of(BranchEndpoints.LIST_BRANCHES, this::list),
                 Route.of(BranchEndpoints.CREATE_BRANCH, this::create)
-                        .needs(AccessLevel.WRITE, "create a branch"),
+                        .needs(Privilege.WRITE, "create a branch"),
                 Route.of(BranchEndpoints.CHANGE_BRANCH, this::change)
-                        .needs(AccessLevel.ADMINISTER, "protect a branch"),
-                Route.of(BranchEndpoints.DELETE_BRANCH, this::delete),
+                        .needs(Privilege.ADMINISTER, "protect a branch")
+                        .auditedByItself(),
+                Route.of(BranchEndpoints.DELETE_BRANCH, this::delete)
+                        .needs(Privilege.WRITE, "delete a branch"),
                 Route.of(BranchEndpoints.LIST_TAGS, this::tags),
                 Route.of(BranchEndpoints.CREATE_TAG, this::createTag)
-                        .needs(AccessLevel.WRITE, "create a tag"),
-                Route.of(BranchEndpoints.DELETE_TAG, this::deleteTag),
+                        .needs(Privilege.WRITE, "create a tag"),
+                Route.of(BranchEndpoints.DELETE_TAG, this::deleteTag)
+                        .needs(Privilege.ADMINISTER, "delete a tag"),
                 Route.of(BranchEndpoints.LIST_COMMITS, this::commits),
-                Route.replying(BranchEndpoints.REVERT_TO, this::revertTo));
+                Route.replying(BranchEndpoints.REVERT_TO, this::revertTo)
+                        .needs(Privilege.READ, "revert"));
     }
 
     /** The name of the graph. The request can have its id. */
@@ -96,6 +100,7 @@ final class BranchRoutes {
                 request.branch(),
                 body.isProtected(),
                 body.allowSelfMerge().orElse(false),
+                body.approvals(),
                 call.key());
     }
 

@@ -15,6 +15,7 @@ import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.OpenTransactions;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
@@ -48,11 +49,12 @@ final class CypherRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(QueryEndpoints.QUERY, this::query),
+                Route.replying(QueryEndpoints.QUERY, this::query).needs(Privilege.READ, "query"),
                 Route.of(QueryEndpoints.CHECK_QUERY, this::check),
                 Route.of(QueryEndpoints.LIST_QUERIES, (call, _) -> running(call)),
                 Route.of(QueryEndpoints.SLOW_QUERIES, this::slow),
-                Route.of(QueryEndpoints.CANCEL_QUERY, this::cancel));
+                Route.of(QueryEndpoints.CANCEL_QUERY, this::cancel)
+                        .needs(Privilege.READ, "cancel a query"));
     }
 
     private QueryResult.Check check(Call call, CheckQueryRequest request) {
@@ -88,7 +90,8 @@ final class CypherRoutes {
                         body.message(),
                         call.key(),
                         true);
-        return replies.answer(call, request.graph(), form, wanted, body.waitForVectors());
+        return replies.answer(
+                call, call.principal(), request.graph(), form, wanted, body.waitForVectors());
     }
 
     private RunningQueries running(Call call) {

@@ -13,7 +13,6 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cells.Requirements;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphUseCases.Order;
@@ -21,6 +20,7 @@ import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -50,16 +50,18 @@ public final class GraphRoutes {
         return List.of(
                 Route.of(GraphEndpoints.LIST_GRAPHS, this::list),
                 Route.of(GraphEndpoints.CREATE_GRAPH, this::create)
-                        .needs(AccessLevel.WRITE, "create a graph"),
+                        .needs(Privilege.CREATE, "create a graph"),
                 Route.of(GraphEndpoints.SHOW_GRAPH, this::show),
-                Route.of(GraphEndpoints.DELETE_GRAPH, this::delete),
+                Route.of(GraphEndpoints.DELETE_GRAPH, this::delete)
+                        .needs(Privilege.ADMINISTER, "delete a graph")
+                        .auditedByItself(),
                 Route.of(GraphEndpoints.RENAME_GRAPH, this::rename)
-                        .needs(AccessLevel.WRITE, "rename a graph"),
+                        .needs(Privilege.WRITE, "rename a graph"),
                 Route.replying(GraphEndpoints.FORK_GRAPH, this::fork)
-                        .needs(AccessLevel.WRITE, "fork a graph"),
+                        .needs(Privilege.CREATE, "fork a graph"),
                 Route.replying(GraphEndpoints.DUMP_GRAPH, this::dump),
                 Route.of(GraphEndpoints.LOAD_DUMP, this::loadDump)
-                        .needs(AccessLevel.ADMINISTER, "load a dump"));
+                        .needs(Privilege.ADMINISTER, "load a dump"));
     }
 
     private Graph.Page list(Call call, ListGraphsRequest request) {

@@ -3,11 +3,11 @@ package dev.hedgerow.core.rest;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.LoadInGraph;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -39,8 +39,7 @@ final class LoadRoute {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(RowEndpoints.LOAD, this::load)
-                        .needs(AccessLevel.WRITE, "load rows"));
+                Route.replying(RowEndpoints.LOAD, this::load).needs(Privilege.WRITE, "load rows"));
     }
 
     /** The files and options of a load. */

@@ -11,6 +11,7 @@ import dev.hedgerow.core.EventSink;
 import dev.hedgerow.core.GraphLocator;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.Clock;
@@ -54,8 +55,10 @@ final class OperationRoutes {
         return List.of(
                 Route.of(OperationEndpoints.LIST_OPERATIONS, this::list),
                 Route.of(OperationEndpoints.SHOW_OPERATION, this::show),
-                Route.of(OperationEndpoints.CANCEL_OPERATION, this::cancel),
-                Route.of(OperationEndpoints.RETRY_OPERATION, this::retry),
+                Route.of(OperationEndpoints.CANCEL_OPERATION, this::cancel)
+                        .needs(Privilege.READ, "cancel an operation"),
+                Route.of(OperationEndpoints.RETRY_OPERATION, this::retry)
+                        .needs(Privilege.READ, "retry an operation"),
                 Route.replying(OperationEndpoints.WATCH_OPERATION, this::events),
                 Route.replying(OperationEndpoints.WATCH_ALL, this::all));
     }

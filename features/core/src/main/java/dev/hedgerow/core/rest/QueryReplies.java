@@ -45,11 +45,12 @@ public final class QueryReplies {
 
     public Reply answer(
             Call call,
+            Principal principal,
             String graph,
             CellViews.Form form,
             CypherUseCases.Request request,
             Optional<Boolean> waitForVectors) {
-        Principal principal = call.principal();
+
         boolean streamed = isStreamed(call);
         long begun = clock.nanos();
 

@@ -10,10 +10,10 @@ import dev.hedgerow.api.RowEndpoints.MutateRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
 import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
@@ -48,7 +48,7 @@ public final class RowRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(RowEndpoints.MUTATE, this::mutate).needs(AccessLevel.WRITE, "write rows"),
+                Route.of(RowEndpoints.MUTATE, this::mutate).needs(Privilege.WRITE, "write rows"),
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
                 Route.of(RowEndpoints.NODE_HISTORY, this::history),
                 Route.of(RowEndpoints.DIFF, this::diff),

@@ -7,12 +7,12 @@ import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.SchemaEndpoints;
 import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
 import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.SchemaUseCases;
@@ -42,10 +42,10 @@ final class SchemaRoutes {
                 Route.replying(SchemaEndpoints.SHOW_SCHEMA, this::show),
                 Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan),
                 Route.replying(SchemaEndpoints.APPLY_SCHEMA, this::apply)
-                        .needs(AccessLevel.WRITE, "change the schema"),
+                        .needs(Privilege.SCHEMA, "change the schema"),
                 Route.of(SchemaEndpoints.PLAN_SCHEMAS, this::planGraphs),
                 Route.of(SchemaEndpoints.APPLY_SCHEMAS, this::applyToGraphs)
-                        .needs(AccessLevel.WRITE, "change the schema"));
+                        .needs(Privilege.SCHEMA, "change the schema"));
     }
 
     private Reply show(Call call, ShowSchemaRequest request) {

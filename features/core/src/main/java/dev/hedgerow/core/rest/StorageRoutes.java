@@ -8,11 +8,11 @@ import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
 import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
 import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.graph.EntityKey;
@@ -40,13 +40,15 @@ final class StorageRoutes {
         return List.of(
                 Route.of(StorageEndpoints.SHOW_GRAPH_STORAGE, this::show),
                 Route.of(StorageEndpoints.RETAIN_GRAPH, this::retain)
-                        .needs(AccessLevel.ADMINISTER, "change a retention"),
+                        .needs(Privilege.ADMINISTER, "change a retention"),
                 Route.of(StorageEndpoints.COMPACT_GRAPH, this::compact)
-                        .needs(AccessLevel.ADMINISTER, "compact a graph"),
+                        .needs(Privilege.ADMINISTER, "compact a graph"),
                 Route.of(StorageEndpoints.ERASE_NODE, this::erase)
-                        .needs(AccessLevel.ADMINISTER, "erase a node"),
+                        .needs(Privilege.ADMINISTER, "erase a node")
+                        .auditedByItself(),
                 Route.of(StorageEndpoints.UNDELETE_GRAPH, this::undelete)
-                        .needs(AccessLevel.ADMINISTER, "undelete a graph"),
+                        .needs(Privilege.ADMINISTER, "undelete a graph")
+                        .auditedByItself(),
                 Route.of(StorageEndpoints.LIST_DELETED_GRAPHS, this::deleted));
     }
 

@@ -8,8 +8,7 @@ import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.CreateToken;
 import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.TokenUseCases;
 import java.time.Duration;
@@ -27,14 +26,19 @@ final class TokenRoutes {
         return List.of(
                 Route.of(AccessEndpoints.LIST_TENANTS, this::tenants),
                 Route.of(AccessEndpoints.CREATE_TENANT, this::createTenant)
-                        .needs(AccessLevel.ADMINISTER, "create tenants"),
-                Route.of(AccessEndpoints.CREATE_TENANT_TOKEN, this::admitToTenant),
-                Route.of(AccessEndpoints.LIST_TOKENS, this::list),
+                        .needs(Privilege.ADMINISTER, "create tenants")
+                        .auditedByItself(),
+                Route.of(AccessEndpoints.CREATE_TENANT_TOKEN, this::admitToTenant)
+                        .needs(Privilege.ADMINISTER, "create tokens of other tenants")
+                        .auditedByItself(),
+                Route.of(AccessEndpoints.LIST_TOKENS, this::list)
+                        .forPersonsAndAdministrators("list tokens"),
                 Route.of(AccessEndpoints.CREATE_TOKEN, this::create)
-                        .needs(AccessLevel.ADMINISTER, "create tokens"),
-                Route.of(AccessEndpoints.SHOW_OWN_TOKEN, (call, _) -> self(call))
+                        .forPersonsAndAdministrators("create tokens"),
+                Route.of(AccessEndpoints.SHOW_OWN_TOKEN, (call, _) -> tokens.self(call.principal()))
                         .admittingLimitedTokens(),
-                Route.of(AccessEndpoints.REVOKE_TOKEN, this::revoke));
+                Route.of(AccessEndpoints.REVOKE_TOKEN, this::revoke)
+                        .forPersonsAndAdministrators("revoke tokens"));
     }
 
     private Token create(Call call, CreateToken body) {
@@ -45,7 +49,8 @@ final class TokenRoutes {
                         body.graphs(),
                         body.branches(),
                         body.queries(),
-                        body.validSeconds().map(Duration::ofSeconds));
+                        body.validSeconds().map(Duration::ofSeconds),
+                        body.ownerless().orElse(false));
         return tokens.create(call.principal(), requested, call.key());
     }
 
@@ -64,18 +69,6 @@ final class TokenRoutes {
     private Token.Page list(Call call, PageRequest page) {
         List<Token> found = tokens.list(call.principal(), page.after(), page.limit());
         return new Token.Page(found, page.next(found, Token::id));
-    }
-
-    /** The permissions of the caller. */
-    private Token.Self self(Call call) {
-        Principal principal = call.principal();
-        return new Token.Self(
-                principal.actor(),
-                principal.tenant(),
-                ResponseFormats.word(principal.right()),
-                principal.scope().graphs().map(_ -> tokens.names(principal.scope())),
-                principal.scope().branches(),
-                principal.scope().queries().map(List::copyOf));
     }
 
     private Token.TenantPage tenants(Call call, PageRequest page) {

@@ -257,9 +257,10 @@ public final class Branches {
     }
 
     /** See {@code Graph.protect}. */
-    public void protect(Transaction tx, String name, boolean protect, boolean selfMerge) {
+    public void protect(
+            Transaction tx, String name, boolean protect, boolean selfMerge, int approvals) {
         BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
-        var rules = new Branch.Rules(protect, selfMerge, branch.rules().isPrivate());
+        var rules = new Branch.Rules(protect, selfMerge, branch.rules().isPrivate(), approvals);
         tx.put(GraphKeys.branch(graphContext.id(), name), branch.withRules(rules).value(false));
     }
 

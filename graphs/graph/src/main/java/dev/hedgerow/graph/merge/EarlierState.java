@@ -26,7 +26,7 @@ final class EarlierState implements AutoCloseable {
 
     EarlierState(GraphContext graphContext, MergeRequest.RevertTo request) {
         this.graphContext = graphContext;
-        part = request.part().map(MergeRequest.RevertTo.Part::rows);
+        part = request.part();
         open = BranchSnapshot.open(graphContext, request.at());
         try {
             commit = open.layers().head();

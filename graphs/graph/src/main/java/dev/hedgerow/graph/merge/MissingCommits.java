@@ -32,13 +32,14 @@ public final class MissingCommits {
     }
 
     /** Whether the actor has made one of the commits, also of those that came through merges. */
-    public static boolean anyBy(GraphContext graphContext, String in, String of, String actor) {
+    public static boolean anyBy(
+            GraphContext graphContext, String in, String of, Predicate<String> actor) {
         return count(
                         graphContext,
                         in,
                         of,
                         true,
-                        entry -> CommitCodec.authors(entry).contains(actor),
+                        entry -> CommitCodec.authors(entry).stream().anyMatch(actor),
                         1)
                 > 0;
     }

@@ -128,7 +128,7 @@ public final class Reversion {
                 request.message().isEmpty() ? "revert to " + request.at() : request.message(),
                 request.actor(),
                 request.idempotencyKey(),
-                tx -> request.part().ifPresent(part -> part.inCommit().accept(tx)));
+                request.inCommit());
     }
 
     private static WriteOutcome outcome(MergeOutcome outcome) {

@@ -144,10 +144,14 @@ public record BranchRecord(
                         rules.allowsSelfMerge(),
                         rules.isPrivate(),
                         pendingVersion);
-        return hasSource ? row.with(true) : row;
+        return rules.approvals() > 0
+                ? row.with(hasSource, rules.approvals())
+                : hasSource ? row.with(true) : row;
     }
 
     public static BranchRecord decode(String name, Tuple value) {
+        // a tag has its commit there
+        boolean isBranch = value.size() > 9 && value.get(9) instanceof Boolean;
         Tuple forks = value.tuple(4);
         var ancestors = new ArrayList<Ancestor>();
         for (int i = 0; i < forks.size(); i += 3) {
@@ -160,10 +164,13 @@ public record BranchRecord(
                 value.string(2),
                 value.stamp(3),
                 ancestors,
-                new Branch.Rules(value.bool(5), value.bool(6), value.bool(7)),
+                new Branch.Rules(
+                        value.bool(5),
+                        value.bool(6),
+                        value.bool(7),
+                        isBranch && value.size() > 10 ? Math.toIntExact(value.number(10)) : 0),
                 Math.toIntExact(value.number(8)),
-                // a tag has its commit there
-                value.size() > 9 && value.get(9) instanceof Boolean);
+                isBranch && value.bool(9));
     }
 
     /** Reads the branch, or fails with BRANCH_NOT_FOUND; with WRONG_STATE for a tag. */

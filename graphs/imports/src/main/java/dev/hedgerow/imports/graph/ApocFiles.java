@@ -147,7 +147,7 @@ public final class ApocFiles {
         }
     }
 
-    private static Object value(GraphColumn column, String text) {
+    private static @Nullable Object value(GraphColumn column, String text) {
         if (column.type().matches("double|float") && text.matches("NaN|-?Infinity")) {
             return Double.valueOf(text);
         }

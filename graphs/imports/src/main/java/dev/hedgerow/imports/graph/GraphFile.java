@@ -217,8 +217,7 @@ public final class GraphFile {
                 line +=
                         1
                                 + fields.stream()
-                                        .filter(Objects::nonNull)
-                                        .flatMapToInt(String::chars)
+                                        .flatMapToInt(field -> Objects.toString(field, "").chars())
                                         .filter(each -> each == '\n')
                                         .count();
             }

@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  * methods throw {@link IllegalArgumentException} for what a graph cannot store.
  */
 public final class GraphSink implements AutoCloseable {
+    private static final List<Kind> KINDS = List.of(Kind.values());
+
     /** For formats without labels and types. */
     static final String NODE = "Node";
 
@@ -206,7 +208,7 @@ public final class GraphSink implements AutoCloseable {
                                         Files.newOutputStream(partition(number)), BUFFER_BYTES));
                 partitions[number] = out;
             }
-            out.writeByte(kind.ordinal());
+            out.writeByte(KINDS.indexOf(kind));
             out.writeShort(files.size() - 1);
             out.writeLong(files.getLast().line());
             out.writeUTF(id);
@@ -238,7 +240,7 @@ public final class GraphSink implements AutoCloseable {
                 try {
                     consumer.accept(
                             new Entry(
-                                    Kind.values()[kind],
+                                    KINDS.get(kind),
                                     file,
                                     line,
                                     id,

@@ -41,7 +41,7 @@ record Members(Map<String, @Nullable Object> values) {
     }
 
     Map<String, @Nullable Object> without(String... names) {
-        var rest = new HashMap<>(values);
+        var rest = new HashMap<String, @Nullable Object>(values);
         Stream.of(names).forEach(rest::remove);
         return rest;
     }

@@ -77,6 +77,8 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
                         + "\n"
                         + login.isLegacy()
                         + "\n"
+                        + login.address()
+                        + "\n"
                         + login.token()
                         + "\n"
                         + login.user())
@@ -84,8 +86,12 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
     }
 
     Login login() {
-        String[] parts = new String(body, StandardCharsets.UTF_8).split("\n", 4);
+        String[] parts = new String(body, StandardCharsets.UTF_8).split("\n", 5);
         return new Login(
-                parts[3], parts[2], Boolean.parseBoolean(parts[0]), Boolean.parseBoolean(parts[1]));
+                parts[4],
+                parts[3],
+                Boolean.parseBoolean(parts[0]),
+                Boolean.parseBoolean(parts[1]),
+                parts[2]);
     }
 }

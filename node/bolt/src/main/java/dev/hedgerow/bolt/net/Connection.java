@@ -72,7 +72,10 @@ final class Connection extends ByteToMessageDecoder implements Link {
                 new Session.Client.Driver(
                         () -> version,
                         () -> channel.hasAttr(WebSocketUpgrade.IS_WEB),
-                        Members.address(local.getAddress().getHostAddress(), local.getPort()));
+                        Members.address(local.getAddress().getHostAddress(), local.getPort()),
+                        ((InetSocketAddress) channel.remoteAddress())
+                                .getAddress()
+                                .getHostAddress());
         var _ =
                 context.environment()
                         .threads()

@@ -183,7 +183,7 @@ final class LocalTransaction implements OpenTransaction {
 
     /** The token can be a browser's session, which ends before its account. */
     private void authenticate() {
-        var _ = context.core().accessTokens().caller(login.token());
+        var _ = context.core().accessTokens().caller(login.token(), login.address());
     }
 
     /** A {@code PULL} that was pipelined behind its {@code RUN} shares the check of that. */

@@ -1,5 +1,7 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.SignIns;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
@@ -14,8 +16,10 @@ import java.util.function.Supplier;
  * @param token an access token, which is checked again for each statement
  * @param hidesWarnings whether the client wants no notifications about unknown names
  * @param isLegacy whether it speaks Bolt 4.4
+ * @param address of the client
  */
-public record Login(String user, String token, boolean hidesWarnings, boolean isLegacy) {
+public record Login(
+        String user, String token, boolean hidesWarnings, boolean isLegacy, String address) {
     /**
      * @param anonymous gives the token of a client without a password, if there may be one
      * @throws HedgerowException UNAUTHENTICATED without a token
@@ -24,7 +28,8 @@ public record Login(String user, String token, boolean hidesWarnings, boolean is
             Options authentication,
             Optional<Supplier<String>> anonymous,
             boolean hidesWarnings,
-            boolean isLegacy) {
+            boolean isLegacy,
+            String address) {
         Optional<String> token =
                 authentication
                         .string("scheme")
@@ -41,7 +46,28 @@ public record Login(String user, String token, boolean hidesWarnings, boolean is
                                 Failure.UNAUTHENTICATED,
                                 "The connection has no access token. Send one as the password, for example that in the file 'token' of the node's data directory.")),
                 hidesWarnings,
-                isLegacy);
+                isLegacy,
+                address);
+    }
+
+    /**
+     * What the secret is, unless it is a token. Then the user name is {@code NAME} or {@code
+     * NAME:DATABASE}.
+     */
+    Optional<SignIns.Password> password() {
+        return AccessTokens.isBearer(token)
+                ? Optional.empty()
+                : Optional.of(new SignIns.Password(user.split(":", 2)[0], token, address));
+    }
+
+    /** The same with the session for its {@link #password}. */
+    Login inSession(String secret) {
+        return new Login(
+                user.contains(":") ? user.substring(user.indexOf(':') + 1) : "",
+                secret,
+                hidesWarnings,
+                isLegacy,
+                address);
     }
 
     /**

@@ -5,7 +5,7 @@ import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.bolt.cluster.CellTunnels;
 import dev.hedgerow.bolt.cluster.Members;
 import dev.hedgerow.bolt.cluster.Tunnel;
-import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.CypherUseCases.Database;
@@ -51,6 +51,7 @@ public final class Session implements Runnable {
 
     private @Nullable Options hello;
     private @Nullable Login login;
+    private Optional<Login> password = Optional.empty();
     private Deadline logon;
     private @Nullable OpenTransaction transaction;
 
@@ -84,8 +85,9 @@ public final class Session implements Runnable {
          * @param version of Bolt, such as 54 for 5.4, which is known before the first request
          * @param isWebPage whether it has come over WebSocket, which is known by then too
          * @param address of this node on the connection, {@code HOST:PORT}
+         * @param peer the address of the client
          */
-        record Driver(IntSupplier version, BooleanSupplier isWebPage, String address)
+        record Driver(IntSupplier version, BooleanSupplier isWebPage, String address, String peer)
                 implements Client {}
 
         /** A member that forwards one transaction of its client. */
@@ -220,7 +222,8 @@ public final class Session implements Runnable {
             follow(request, user);
             proceed(Objects.requireNonNull(transaction), request);
         } else {
-            whenReady(request, user);
+            login = request.kind() == Request.Kind.LOGOFF ? user : renewed(user);
+            whenReady(request, login);
         }
     }
 
@@ -247,7 +250,8 @@ public final class Session implements Runnable {
                                     .anonymous()
                                     .filter(_ -> !driver.isWebPage().getAsBoolean()),
                             Login.hidesWarnings(first, false),
-                            isLegacy));
+                            isLegacy,
+                            driver.peer()));
         }
         wire.success(
                 hello != null
@@ -276,14 +280,24 @@ public final class Session implements Runnable {
         return "Neo4j/5.26.0 (compatible; Hedgerow/%s)".formatted(context.settings().version());
     }
 
-    private void logOn(Login user) {
+    private void logOn(Login given) {
+        password = given.password().map(_ -> given);
+        Login user = renewed(given);
         account.belongTo(principal(user));
         login = user;
         wire.omitElementIds(user.isLegacy());
     }
 
+    /** The session for a password expires, but a connection that has sent one does not. */
+    private Login renewed(Login user) {
+        return password.map(given ->
+                        given.inSession(
+                                context.core().signIns().shared(given.password().orElseThrow())))
+                .orElse(user);
+    }
+
     private Principal principal(Login user) {
-        return context.core().accessTokens().caller(user.token());
+        return context.core().accessTokens().caller(user.token(), user.address());
     }
 
     private void whenReady(Request request, Login user) {
@@ -388,8 +402,7 @@ public final class Session implements Runnable {
     }
 
     private static boolean mayWrite(Principal principal, Options options) {
-        return !options.string("mode").equals(Optional.of("r"))
-                && principal.right().includes(AccessLevel.WRITE);
+        return !options.string("mode").equals(Optional.of("r")) && Authorizer.mayChange(principal);
     }
 
     private OpenTransaction inCell(

@@ -17,6 +17,7 @@ final class Status {
     private static final Map<String, String> DETAILS =
             Map.ofEntries(
                     Map.entry("ProtocolViolation", INVALID),
+                    Map.entry("TokenExpired", "Neo.ClientError.Security.TokenExpired"),
                     Map.entry("InvalidFormat", INVALID_FORMAT),
                     named("ClientError.Transaction.InvalidBookmark"),
                     named("ClientError.Transaction.TransactionTimedOutClientConfiguration"),

@@ -12,6 +12,7 @@ import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.rest.RestContext;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CellClient implements CellNetwork, AutoCloseable {
     /** Proves the sending cell. */
-    static final String TICKET = "hedgerow-ticket";
+    static final String TICKET = RestContext.TICKET;
 
     static final String RPC_PATH = "/cells/";
     private static final int OPEN_MAX = 512;

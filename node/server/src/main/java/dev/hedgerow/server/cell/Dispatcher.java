@@ -15,11 +15,12 @@ import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Directory;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
-import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphLocator;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.rest.GraphRoutes;
 import dev.hedgerow.kernel.Failure;
@@ -57,16 +58,12 @@ final class Dispatcher {
         special.put(GraphEndpoints.CREATE_GRAPH, this::create);
         special.put(
                 GraphEndpoints.LOAD_DUMP,
-                visit ->
-                        mayCreate(visit)
-                                ? create(visit, visit.call().parameter("graph"), Requirements.NONE)
-                                : visit.here());
+                visit -> create(visit, visit.call().parameter("graph"), Requirements.NONE));
         special.put(
                 StorageEndpoints.UNDELETE_GRAPH,
-                visit -> ofNamed(visit, AccessLevel.ADMINISTER, Named.DELETED));
+                visit -> ofNamed(visit, Privilege.ADMINISTER, Named.DELETED));
         special.put(
-                GraphEndpoints.RENAME_GRAPH,
-                visit -> ofNamed(visit, AccessLevel.WRITE, Named.LIVE));
+                GraphEndpoints.RENAME_GRAPH, visit -> ofNamed(visit, Privilege.WRITE, Named.LIVE));
         special.put(GraphEndpoints.DELETE_GRAPH, this::delete);
         special.put(AutomationEndpoints.START_OPERATIONS, this::startOperations);
         special.put(AutomationEndpoints.PUT_WEBHOOK, this::putWebhook);
@@ -125,7 +122,7 @@ final class Dispatcher {
 
     private Reply delete(Visit visit) {
         boolean purges = Parameters.flag("purge", visit.call().given("purge"));
-        return ofNamed(visit, AccessLevel.ADMINISTER, purges ? Named.EITHER : Named.LIVE);
+        return ofNamed(visit, Privilege.ADMINISTER, purges ? Named.EITHER : Named.LIVE);
     }
 
     private Reply ofGraph(Visit visit, Supplier<Reply> otherwise) {
@@ -135,21 +132,19 @@ final class Dispatcher {
                 .orElseGet(otherwise);
     }
 
-    /** Others get their refusal from the route, and learn nothing about names and cells. */
-    private static boolean mayCreate(Visit visit) {
-        return visit.principal().right().includes(AccessLevel.WRITE)
-                && visit.principal().scope().isWhole();
-    }
-
     private Reply create(Visit visit) {
-        if (!mayCreate(visit)) {
+        if (!Authorizer.has(visit.principal(), Privilege.CREATE)) {
             return visit.here();
         }
         Graph.CreateGraph body = visit.call().allowQueryParameters().body(Graph.CreateGraph.class);
         return create(visit, body.name(), GraphRoutes.requirements(body.placement()));
     }
 
+    /** Others get their refusal from the route, and learn nothing about names and cells. */
     private Reply create(Visit visit, String name, Requirements wanted) {
+        if (!Authorizer.mayCreate(visit.principal(), name)) {
+            return visit.here();
+        }
         return changeCatalog(
                 visit,
                 name,
@@ -167,9 +162,9 @@ final class Dispatcher {
         EITHER
     }
 
-    private Reply ofNamed(Visit visit, AccessLevel needed, Named meant) {
+    private Reply ofNamed(Visit visit, Privilege needed, Named meant) {
         String graph = visit.call().parameter("graph");
-        return visit.principal().right().includes(needed)
+        return Authorizer.has(visit.principal(), needed)
                 ? changeCatalog(visit, graph, 200, () -> cellOf(visit.principal(), graph, meant))
                 : visit.here();
     }
@@ -181,7 +176,12 @@ final class Dispatcher {
         List<Placement> deleted =
                 found.deleted().stream()
                         .filter(row ->
-                                isDeleted && principal.scope().includes(row.graph(), row.name()))
+                                isDeleted
+                                        && Authorizer.allows(
+                                                principal,
+                                                Privilege.ADMINISTER,
+                                                row.graph(),
+                                                row.name()))
                         .toList();
         if (deleted.size() > 1) {
             throw Call.invalid(

@@ -12,6 +12,7 @@ import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.rest.RestContext;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -60,6 +61,7 @@ final class Forwarder {
                     "authorization",
                     HOPS,
                     GRAPH,
+                    RestContext.CLIENT,
                     CellClient.TICKET);
 
     /** Failures of one member, which another one need not have. */
@@ -188,6 +190,7 @@ final class Forwarder {
             HttpRequest.Builder request =
                     HttpRequest.newBuilder(URI.create(member.url() + call.target()))
                             .method(visit.endpoint().method(), body(visit));
+            request.header(RestContext.CLIENT, visit.principal().credential().address());
             call.headers()
                     .forEach((name, value) -> {
                         if (!OWN.contains(name)) {

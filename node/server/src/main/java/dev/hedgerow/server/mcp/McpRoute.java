@@ -1,10 +1,19 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.api.SignIn;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.SignIns;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.server.rest.RestContext;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.jackson3.JacksonMcpJsonMapper;
@@ -18,7 +27,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,12 +36,13 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class McpRoute {
     private static final String PATH = "/mcp";
+    private static final String METADATA = "/.well-known/oauth-protected-resource" + PATH;
     private static final int SECRET_BYTES = 32;
     private static final Map<String, String> NAMED =
             Map.of("tools/call", "name", "prompts/get", "name", "resources/read", "uri");
 
     private final List<HttpRoute> routes;
-    private final Consumer<HttpCall> authentication;
+    private final RestContext rest;
     private final String version;
     private final Environment environment;
     private final McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
@@ -41,23 +50,92 @@ public final class McpRoute {
 
     /**
      * @param routes the REST API, whose routes the tools use
-     * @param authentication fails for a call without a valid token
      */
     public McpRoute(
-            List<HttpRoute> routes,
-            Consumer<HttpCall> authentication,
-            String version,
-            Environment environment) {
+            List<HttpRoute> routes, RestContext rest, String version, Environment environment) {
         this.routes = List.copyOf(routes);
-        this.authentication = authentication;
+        this.rest = rest;
         this.version = version;
         this.environment = environment;
     }
 
-    private record Servers(CurrentServer current, ClassicServer classic) {}
+    private record Servers(ToolSet tools, CurrentServer current, ClassicServer classic) {}
 
-    public HttpRoute route() {
-        return HttpRoute.post(PATH, this::answer);
+    public List<HttpRoute> routes() {
+        return List.of(HttpRoute.post(PATH, this::answer), HttpRoute.get(METADATA, this::metadata));
+    }
+
+    private Optional<SignIn.Client> provider(HttpCall call) {
+        return rest.core()
+                .signIns()
+                .call(SignIns.OPTIONS, call.query("tenant").orElse(AccessTokens.TENANT))
+                .provider();
+    }
+
+    /** RFC 9728. */
+    private Reply metadata(HttpCall call) {
+        SignIn.Client provider =
+                provider(call.allowQueryParameters("tenant"))
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.NOT_FOUND,
+                                        "The tenant has no identity provider: send an access token"));
+        return Reply.ok(
+                Map.of(
+                        "resource",
+                        provider.publicUrl() + PATH,
+                        "authorization_servers",
+                        List.of(provider.issuer()),
+                        "scopes_supported",
+                        SignIns.SCOPES,
+                        "bearer_methods_supported",
+                        List.of("header")));
+    }
+
+    /** Tells a client where it signs in, and for which scopes (RFC 6750). */
+    private Reply challenge(HttpCall call, HedgerowException refusal) {
+        String query =
+                call.query("tenant")
+                        .filter(name -> name.matches("[-a-z0-9._]+"))
+                        .map("?tenant="::concat)
+                        .orElse("");
+        String error =
+                refusal.failure() == Failure.FORBIDDEN ? "error=\"insufficient_scope\", " : "";
+        Reply reply = Problems.reply(refusal);
+        return provider(call)
+                .map(each ->
+                        reply.with(
+                                "WWW-Authenticate",
+                                "Bearer %sresource_metadata=\"%s\", scope=\"%s\""
+                                        .formatted(
+                                                error,
+                                                each.publicUrl() + METADATA + query,
+                                                String.join(" ", SignIns.SCOPES))))
+                .orElse(reply);
+    }
+
+    private Reply answer(HttpCall call) {
+        Principal principal;
+        try {
+            principal = rest.authenticate(call);
+        } catch (HedgerowException e) {
+            if (e.failure().kind() != Failure.Kind.NOT_ALLOWED) {
+                throw e;
+            }
+            return challenge(call, e);
+        }
+        return answer(call, principal);
+    }
+
+    private boolean exceedsScope(Principal principal, JsonRpc.JSONRPCRequest request) {
+        return principal.kind() == Principal.Kind.AGENT
+                && !principal.ceiling().orElseThrow().has(Privilege.WRITE)
+                && request.method().equals("tools/call")
+                && request.params() instanceof Map<?, ?> params
+                && servers().tools().catalog().tools().stream()
+                        .anyMatch(tool ->
+                                tool.name().equals(params.get("name"))
+                                        && tool.effect() != ToolDescription.Effect.READ);
     }
 
     /** Two first requests can each create servers, which are equal. */
@@ -70,6 +148,7 @@ public final class McpRoute {
             environment.random().nextBytes(secret);
             known =
                     new Servers(
+                            tools,
                             new CurrentServer(tools, version, json, validator, secret),
                             new ClassicServer(tools, version, json, validator));
             servers = known;
@@ -77,10 +156,14 @@ public final class McpRoute {
         return known;
     }
 
-    private Reply answer(HttpCall call) {
-        authentication.accept(call);
+    private Reply answer(HttpCall call, Principal principal) {
         String text = new String(call.bytes(), StandardCharsets.UTF_8);
-        var caller = new ToolSet.Caller(call.token().orElseThrow(), call.key(), call.origin());
+        var caller =
+                new ToolSet.Caller(
+                        call.token().orElseThrow(),
+                        call.key(),
+                        call.origin(),
+                        principal.credential().address());
         var context = McpTransportContext.create(Map.of(ToolSet.CALLER, caller));
         JsonRpc.JSONRPCMessage message;
         try {
@@ -91,6 +174,12 @@ public final class McpRoute {
         if (!(message instanceof JsonRpc.JSONRPCRequest request)) {
             // a notification or a response, which no request waits for
             return new Reply.Bytes(202, new byte[0], "application/json", Map.of());
+        }
+        if (exceedsScope(principal, request)) {
+            return challenge(
+                    call,
+                    HedgerowException.of(
+                            Failure.FORBIDDEN, "This tool needs the scope graphs:propose"));
         }
         if (!isCurrent(request)) {
             return classic(context, text);

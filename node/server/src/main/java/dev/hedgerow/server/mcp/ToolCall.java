@@ -2,6 +2,7 @@ package dev.hedgerow.server.mcp;
 
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.http.LocalRequests;
+import dev.hedgerow.server.rest.RestContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -73,6 +74,7 @@ record ToolCall(
     private Map<String, String> headers() {
         var headers = new LinkedHashMap<String, String>();
         headers.put("authorization", "Bearer " + caller.token());
+        headers.put(RestContext.CLIENT, caller.address());
         optional(KEY).or(caller::key).ifPresent(key -> headers.put("idempotency-key", key));
 
         return headers;

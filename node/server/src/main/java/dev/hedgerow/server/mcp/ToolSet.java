@@ -28,7 +28,7 @@ final class ToolSet {
      * @param key the idempotency key of the request, for a call without one
      * @param origin scheme, host and port with which the caller reaches this node, for links
      */
-    record Caller(String token, Optional<String> key, String origin) {}
+    record Caller(String token, Optional<String> key, String origin, String address) {}
 
     /** A tool with its code. */
     record Tool(ToolDescription description, ToolFunction function) {}

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.embeddings.ModelSettings;
@@ -182,6 +183,11 @@ public final class ConfigurationReader {
                                                 GraphPlacement.RETENTION_DAYS_MAX)));
         long storeMemory = (long) number(NodeOption.STORE_MEMORY, 16, 65_536) << 20;
         Quotas quotas = quotas();
+        var access =
+                new AccessControl.Settings(
+                        new EgressReader(this, data).hosts(NodeOption.OIDC_HOSTS),
+                        Duration.ofDays(number(NodeOption.AUDIT_RETENTION, 1, 36_500)),
+                        word(NodeOption.AUDIT_READS, List.of("true", "false")).equals("true"));
         boolean insecure = word(NodeOption.INSECURE, List.of("true", "false")).equals("true");
         Optional<TlsOptions> tls = tls();
         checkBind(bind, insecure || tls.isPresent());
@@ -214,7 +220,8 @@ public final class ConfigurationReader {
                 logs,
                 cluster,
                 cell,
-                egress);
+                egress,
+                access);
     }
 
     private NodeConfiguration.QuerySettings queries(Path data) {

@@ -40,7 +40,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
                                                 .toList()))));
     }
 
-    private AllowedHosts hosts(NodeOption option) {
+    AllowedHosts hosts(NodeOption option) {
         return reader.parsed(option, _ -> new AllowedHosts(option.key(), reader.list(option)))
                 .orElseGet(() -> new AllowedHosts(option.key(), List.of()));
     }

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.archives.Archives;
 import dev.hedgerow.automation.Automations;
 import dev.hedgerow.core.Core;
@@ -28,7 +29,8 @@ public record Features(
         Sources sources,
         Archives archives,
         GraphPlacement placement,
-        TableAccess tables) {
+        TableAccess tables,
+        AccessControl access) {
 
     static Features of(
             Core core,
@@ -52,12 +54,13 @@ public record Features(
                 new Sources(core, reviews, events, configuration.workers()),
                 archives,
                 new GraphPlacement(core, archives, events, fleet, configuration.cell().provider()),
-                new TableAccess(core, tables));
+                new TableAccess(core, tables),
+                new AccessControl(core, configuration.access()));
     }
 
     /** The order is stored: a move carries the states of their parts in it. */
     List<Feature> all() {
-        return List.of(automation, reviews, sources, archives, placement, tables);
+        return List.of(automation, reviews, sources, archives, placement, tables, access);
     }
 
     /** What all features have of one kind. */
@@ -109,6 +112,10 @@ public record Features(
                 () -> archives.figures().woken());
         meters.counter(
                 "hedgerow.source.commits", "Commits from the logs of sources", sources::commits);
+        meters.counter(
+                "hedgerow.access.refusals",
+                "Requests and sign-ins that were refused for their credentials or rights",
+                access::refusals);
         measureStates(meters);
     }
 

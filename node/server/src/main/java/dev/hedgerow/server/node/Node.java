@@ -108,7 +108,8 @@ public final class Node implements AutoCloseable {
                         egress(configuration),
                         cluster,
                         configuration.quotas(),
-                        configuration.cell().grace());
+                        configuration.cell().grace(),
+                        configuration.access().auditsReads());
         features = Features.of(core, fleet, id, configuration, environment);
         routes = routes(configuration.data());
         engine.parts().install(features.collect(Feature::parts));

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.access.AccessControl;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.egress.AllowedHosts;
@@ -36,7 +37,8 @@ public record NodeConfiguration(
         LogOptions logging,
         ClusterOptions cluster,
         CellOptions cell,
-        EgressSettings egress) {
+        EgressSettings egress,
+        AccessControl.Settings access) {
     /** What the node may reach outside itself. */
     public record EgressSettings(
             AllowedHosts webhookHosts,

@@ -134,6 +134,21 @@ public enum NodeOption {
             "none",
             "HOST or HOST:PORT, with commas",
             "The hosts to which webhooks can post. A name with a private or loopback address needs that address in the list too."),
+    OIDC_HOSTS(
+            "oidc-hosts",
+            "none",
+            "HOST or HOST:PORT, with commas",
+            "The hosts of identity providers, with the same rule for private addresses. Only the control cell contacts them."),
+    AUDIT_RETENTION(
+            "audit-retention",
+            "400",
+            "1 to 36500",
+            "For so many days a cell keeps the entries of its audit log."),
+    AUDIT_READS(
+            "audit-reads",
+            "false",
+            "true or false",
+            "Whether the audit log also counts, by the minute, who reads which graph."),
     CSV_FOLDERS(
             "csv-folders",
             "none",
@@ -371,7 +386,8 @@ public enum NodeOption {
                 || this == ON_VOLUME
                 || this == UNSIGNED
                 || this == TLS
-                || this == BOLT_ANONYMOUS;
+                || this == BOLT_ANONYMOUS
+                || this == AUDIT_READS;
     }
 
     /** Whether its value is never shown. */

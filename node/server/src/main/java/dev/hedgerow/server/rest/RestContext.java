@@ -3,10 +3,13 @@ package dev.hedgerow.server.rest;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Form;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
@@ -19,6 +22,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.session.BrowserSessions;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +39,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class RestContext {
 
+    /** The address of the client, in a request that a node makes for it. */
+    public static final String CLIENT = "hedgerow-client";
+
+    /** The header that proves that a request comes from a cell of the fleet. */
+    public static final String TICKET = "hedgerow-ticket";
+
     private record Started(Core core, Map<Endpoint<?, ?>, BoundRoute> routes) {}
 
     private final AtomicReference<Optional<Started>> started =
@@ -48,7 +58,7 @@ public final class RestContext {
      * @param bodyMemory for the bodies of all requests
      */
     public RestContext(Environment environment, Quotas quotas, long bodyMemory) {
-        this.sessions = new BrowserSessions(environment, () -> core().accessTokens());
+        this.sessions = new BrowserSessions(environment, this::core);
         this.tenants = quota("the tenant", quotas.tenant(), bodyMemory);
         this.tokens = quota("the token", quotas.token(), bodyMemory);
     }
@@ -72,10 +82,17 @@ public final class RestContext {
      * @param id of the cluster, or of a node that runs alone
      */
     public void open(Core core, List<Route> all, String id) {
+        var undeclared = new ArrayList<Endpoint<?, ?>>();
         var routes = new HashMap<Endpoint<?, ?>, BoundRoute>();
         for (Route route : all) {
+            if (route.endpoint().needsToken() && route.right().isEmpty()) {
+                undeclared.add(route.endpoint());
+            }
             BoundRoute other = routes.put(route.endpoint(), new BoundRoute(route));
             assert other == null : route.endpoint() + " has two routes";
+        }
+        if (!undeclared.isEmpty()) {
+            throw new IllegalArgumentException("These routes declare no privilege: " + undeclared);
         }
         assert routes.keySet().equals(Set.copyOf(endpoints())) : "an endpoint has no route";
         sessions.open(id);
@@ -112,17 +129,23 @@ public final class RestContext {
         bound.checkNames(call);
         Optional<Principal> principal = Optional.empty();
         if (endpoint.needsToken()) {
-            Principal caller =
-                    admitted(call, authenticated(secret(call), route.admitsLimitedTokens()));
-            route.right()
-                    .ifPresent(right ->
-                            core().authorizer().check(caller, right.level(), right.action()));
+            Principal caller = admitted(call, authenticated(call, route.admitsLimitedTokens()));
+            Route.Right right = route.right().orElseThrow();
+            if (right.level() != Privilege.RUN
+                    && !(right.exemptsPersons() && caller.kind() == Principal.Kind.PERSON)) {
+                core().authorizer().check(caller, right.level(), right.action());
+            }
+            if (route.isAnnounced()) {
+                core().audit()
+                        .announce(
+                                caller,
+                                right.action(),
+                                endpoint.path().contains("{graph}") ? call.parameter("graph") : "",
+                                call.toString());
+            }
             principal = Optional.of(caller);
         }
-        return route.handler()
-                .apply(
-                        new RouteCall(call, principal, route.admitsLimitedTokens()),
-                        bound.request(call));
+        return route.handler().apply(new RouteCall(call, principal), bound.request(call));
     }
 
     /**
@@ -130,12 +153,12 @@ public final class RestContext {
      * counts for the quotas of the token and the tenant.
      */
     public Principal caller(HttpCall call) {
-        return admitted(call, authenticated(secret(call), false));
+        return admitted(call, authenticated(call, false));
     }
 
     /** {@link #caller} that accepts a token which is limited to stored queries. */
     public Principal anyCaller(HttpCall call) {
-        return admitted(call, authenticated(secret(call), true));
+        return admitted(call, authenticated(call, true));
     }
 
     private Principal admitted(HttpCall call, Principal principal) {
@@ -158,23 +181,47 @@ public final class RestContext {
     }
 
     /**
-     * Checks the bearer token of a call that leads to others, and counts the call. A session is not
-     * enough, because it is only for the console.
+     * Checks the bearer token of a call to MCP, and counts the call. A browser's session is not
+     * enough.
      *
-     * @throws HedgerowException UNAUTHENTICATED
+     * @throws HedgerowException UNAUTHENTICATED, also for a JWT that was issued for another
+     *     audience
      */
-    public void authenticate(HttpCall call) {
-        charge(call, authenticated(required(call.token()), true));
+    public Principal authenticate(HttpCall call) {
+        String secret = required(call.token());
+        Principal principal = core().accessTokens().anyCaller(secret, address(call));
+        if (AccessTokens.isJwt(secret) && principal.kind() != Principal.Kind.AGENT) {
+            throw HedgerowException.of(
+                    Failure.UNAUTHENTICATED, "This JWT does not have the audience of MCP");
+        }
+        charge(call, principal);
+        return principal;
+    }
+
+    private Principal authenticated(HttpCall call, boolean mayBeLimited) {
+        Principal principal = core().accessTokens().anyCaller(secret(call), address(call));
+        if (principal.kind() == Principal.Kind.AGENT && !isOfFleet(call)) {
+            throw AccessTokens.onlyForMcp();
+        }
+        if (!mayBeLimited) {
+            Authorizer.checkUnlimited(principal);
+        }
+        return principal;
+    }
+
+    /** Whether a node has made the call, for one that it has authenticated. */
+    private boolean isOfFleet(HttpCall call) {
+        call.header(TICKET).ifPresent(core().locator().link()::authenticate);
+        return call.peer().isEmpty() || call.header(TICKET).isPresent();
+    }
+
+    private String address(HttpCall call) {
+        return call.header(CLIENT).filter(_ -> isOfFleet(call)).or(call::peer).orElse("");
     }
 
     /** The bearer token of a call, or that of its session. */
     public String secret(HttpCall call) {
         return required(call.token().or(() -> sessions.secret(call)));
-    }
-
-    private Principal authenticated(String secret, boolean mayBeLimited) {
-        var holders = core().accessTokens();
-        return mayBeLimited ? holders.anyCaller(secret) : holders.caller(secret);
     }
 
     private static String required(Optional<String> token) {
@@ -184,27 +231,14 @@ public final class RestContext {
                         "The request has no bearer token; send the one in the file 'token' of the node's data directory, in a fleet that of the control cell"));
     }
 
-    private BooleanSupplier validity(String secret) {
-        return () -> {
-            try {
-                var _ = authenticated(secret, false);
-                return true;
-            } catch (HedgerowException e) {
-                return e.failure() != Failure.UNAUTHENTICATED;
-            }
-        };
-    }
-
     private final class RouteCall implements Call {
 
         private final HttpCall call;
         private final Optional<Principal> principal;
-        private final boolean mayBeLimited;
 
-        RouteCall(HttpCall call, Optional<Principal> principal, boolean mayBeLimited) {
+        RouteCall(HttpCall call, Optional<Principal> principal) {
             this.call = call;
             this.principal = principal;
-            this.mayBeLimited = mayBeLimited;
         }
 
         @Override
@@ -214,12 +248,17 @@ public final class RestContext {
 
         @Override
         public Principal reauthenticate() {
-            return authenticated(secret(call), mayBeLimited);
+            try (var now = core().store().snapshot()) {
+                core().accessTokens().requireValid(now, principal());
+            }
+            return principal();
         }
 
         @Override
         public BooleanSupplier validity() {
-            return RestContext.this.validity(secret(call));
+            Principal caller = principal();
+            AccessTokens holders = core().accessTokens();
+            return () -> holders.isValid(caller);
         }
 
         @Override

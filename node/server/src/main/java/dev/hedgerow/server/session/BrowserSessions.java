@@ -3,12 +3,16 @@ package dev.hedgerow.server.session;
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.SignIn;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.OneTimeCodes;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.SignIns;
 import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.http.HttpRoute;
 import dev.hedgerow.http.Quota;
@@ -18,9 +22,11 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The cookies of signed-in browsers, and the route that issues them, {@code /v1/session}.
@@ -39,17 +45,21 @@ public final class BrowserSessions {
     private static final long BYTES_MAX = 1 << 20;
 
     private final Environment environment;
-    private final Supplier<AccessTokens> tokens;
+    private final Supplier<Core> core;
     private final OneTimeCodes codes;
     private final Quota calls = new Quota("browsers that sign in", CALLS_MAX, BYTES_MAX);
+
+    /** These wait for hashing or a provider, and must not hold up the others. */
+    private final Quota slowCalls = new Quota("users who sign in", 2 * CALLS_MAX, BYTES_MAX);
+
     private volatile String cookie = "";
 
     /**
-     * @param tokens fails while the node starts
+     * @param core fails while the node starts
      */
-    public BrowserSessions(Environment environment, Supplier<AccessTokens> tokens) {
+    public BrowserSessions(Environment environment, Supplier<Core> core) {
         this.environment = environment;
-        this.tokens = tokens;
+        this.core = core;
         this.codes = new OneTimeCodes(environment);
     }
 
@@ -65,7 +75,74 @@ public final class BrowserSessions {
     public List<HttpRoute> routes() {
         return List.of(
                 HttpRoute.of(AccessEndpoints.BEGIN_SESSION, this::begin),
-                HttpRoute.of(AccessEndpoints.END_SESSION, this::end));
+                HttpRoute.of(AccessEndpoints.END_SESSION, this::end),
+                HttpRoute.of(
+                        UserEndpoints.SHOW_SIGN_IN,
+                        call ->
+                                Reply.ok(
+                                        ask(
+                                                call.allowQueryParameters("tenant"),
+                                                SignIns.OPTIONS,
+                                                tenant(call)))),
+                HttpRoute.of(UserEndpoints.SIGN_IN, this::signIn));
+    }
+
+    /** The two steps of a browser's authorization code flow, which are no part of the API. */
+    public List<HttpRoute> redirects() {
+        return List.of(
+                HttpRoute.get("/sign-in/oidc", this::leave),
+                HttpRoute.get(SignIns.CALLBACK, this::comeBack));
+    }
+
+    private static String tenant(HttpCall call) {
+        return call.query("tenant").orElse(AccessTokens.TENANT);
+    }
+
+    private <Q, A> A ask(HttpCall call, CellLink.Method<Q, A> method, Q request) {
+        call.chargeTo(method.equals(SignIns.END) ? slowCalls : calls, "");
+        return core.get().signIns().call(method, request);
+    }
+
+    /** The callback is cross-site, so the cookie with the state, nonce and verifier is lax. */
+    private Reply leave(HttpCall call) {
+        SignIns.Flow flow = ask(call.allowQueryParameters("tenant"), SignIns.BEGIN, tenant(call));
+        return redirect(
+                flow.url(),
+                "%s-flow=%s; Path=%s; Max-Age=600; HttpOnly; SameSite=Lax%s"
+                        .formatted(cookie, flow.secrets(), SignIns.CALLBACK, secure(call)));
+    }
+
+    private Reply comeBack(HttpCall call) {
+        var callback =
+                new SignIns.Callback(
+                        cookie(call, cookie + "-flow").orElse(""),
+                        call.target(),
+                        call.peer().orElse(""));
+        return redirect("/", cookie(call, ask(call, SignIns.END, callback)));
+    }
+
+    private static Reply redirect(String url, String cookie) {
+        return new Reply.Bytes(
+                303,
+                new byte[0],
+                "text/plain",
+                Map.of("Location", url, "Set-Cookie", cookie, "Cache-Control", "no-store"));
+    }
+
+    private Reply signIn(HttpCall call) {
+        call.allowQueryParameters().chargeTo(slowCalls, "");
+        var body = call.body(dev.hedgerow.api.SignIn.Credentials.class);
+        AccessTokens.Session session = withPassword(call, body.user(), body.password());
+        return Reply.json(
+                201,
+                new dev.hedgerow.api.SignIn.SessionToken(
+                        session.secret(), ResponseFormats.time(session.expires())));
+    }
+
+    private AccessTokens.Session withPassword(HttpCall call, String user, String password) {
+        return core.get()
+                .signIns()
+                .withPassword(new SignIns.Password(user, password, call.peer().orElse("")));
     }
 
     /** Creates a code that begins one session for the holder of a token. */
@@ -84,7 +161,7 @@ public final class BrowserSessions {
      * @throws HedgerowException FORBIDDEN for a write that another page has caused
      */
     public Optional<String> secret(HttpCall call) {
-        Optional<String> secret = cookie(call);
+        Optional<String> secret = cookie(call, cookie);
         if (secret.isPresent()
                 && !READS.contains(call.method())
                 && call.header(ORIGIN).filter(SAME::equals).isEmpty()) {
@@ -95,8 +172,8 @@ public final class BrowserSessions {
         return secret;
     }
 
-    private Optional<String> cookie(HttpCall call) {
-        String start = cookie + "=";
+    private static Optional<String> cookie(HttpCall call, String name) {
+        String start = name + "=";
         return call.header("cookie").stream()
                 .flatMap(text -> Arrays.stream(text.split(";", -1)))
                 .map(String::strip)
@@ -112,36 +189,53 @@ public final class BrowserSessions {
                     Failure.FORBIDDEN, "Only the console itself can sign a browser in");
         }
         SignIn body = call.body(SignIn.class);
-        if (body.code().isPresent() == body.token().isPresent()) {
-            throw Call.invalid("Send either a 'code' or a 'token'");
+        if (Stream.of(body.code(), body.token(), body.user()).filter(Optional::isPresent).count()
+                        != 1
+                || body.user().isPresent() != body.password().isPresent()) {
+            throw Call.invalid("Send either a 'code', a 'token', or a 'user' and a 'password'");
         }
-        Principal principal =
-                body.token()
-                        .map(token -> tokens.get().caller(token))
-                        .or(() -> codes.redeem(body.code().orElse("")))
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.UNAUTHENTICATED,
-                                        "The link was used already or is older than %d minutes; enter an access token"
-                                                .formatted(OneTimeCodes.VALID.toMinutes())));
-        AccessTokens.Session session = tokens.get().beginSession(principal);
-        Duration valid = Duration.between(environment.clock().instant(), session.expires());
+        AccessTokens.Session session =
+                body.user().isPresent()
+                        ? withPassword(call, body.user().get(), body.password().orElseThrow())
+                        : core.get().accessTokens().beginSession(holder(call, body));
         return Reply.json(201, new Token.Session(ResponseFormats.time(session.expires())))
-                .with("Set-Cookie", cookie(call, session.secret(), valid));
+                .with("Set-Cookie", cookie(call, session));
+    }
+
+    private Principal holder(HttpCall call, SignIn body) {
+        return body.token()
+                .map(token -> core.get().accessTokens().caller(token, call.peer().orElse("")))
+                .or(() -> codes.redeem(body.code().orElse("")))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.UNAUTHENTICATED,
+                                "The link was used already or is older than %d minutes; enter an access token"
+                                        .formatted(OneTimeCodes.VALID.toMinutes())));
     }
 
     private Reply end(HttpCall call) {
-        secret(call.allowQueryParameters()).ifPresent(tokens.get()::endSession);
+        call.allowQueryParameters()
+                .token()
+                .or(() -> secret(call))
+                .ifPresent(core.get().accessTokens()::endSession);
         return Reply.ok(new Token.Session(ResponseFormats.time(environment.clock().instant())))
                 .with("Set-Cookie", cookie(call, "", Duration.ZERO));
     }
 
-    /** The page that signs in names its scheme, also behind a proxy with TLS. */
+    private String cookie(HttpCall call, AccessTokens.Session session) {
+        return cookie(
+                call,
+                session.secret(),
+                Duration.between(environment.clock().instant(), session.expires()));
+    }
+
     private String cookie(HttpCall call, String secret, Duration valid) {
-        boolean secure =
-                call.header("origin").filter(origin -> origin.startsWith("https:")).isPresent();
         return "%s=%s; Path=/; Max-Age=%d; HttpOnly; SameSite=Strict%s"
-                .formatted(
-                        cookie, secret, Math.max(0, valid.toSeconds()), secure ? "; Secure" : "");
+                .formatted(cookie, secret, Math.max(0, valid.toSeconds()), secure(call));
+    }
+
+    /** The page that signs in names its scheme, also behind a proxy with TLS. */
+    private static String secure(HttpCall call) {
+        return call.header("origin").orElse(call.origin()).startsWith("https:") ? "; Secure" : "";
     }
 }

@@ -29,6 +29,7 @@ tags:
   - {name: Fleet, description: "Cells, tiers, placements, instances and volumes."}
   - {name: Cluster, description: "The members and the ranges of a cluster."}
   - {name: Access, description: "Tenants, access tokens and the sessions of browsers."}
+  - {name: User, description: "Users, their policy and identity provider, and the audit log. Most of them need the right to administer all graphs."}
   - {name: Table, description: "The DynamoDB API and its access keys."}
   - {name: Node, description: "The node itself."}
   - {name: Console, description: "The console. All of its views are one page, which reads the path itself."}
@@ -853,6 +854,19 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/reviews/{review}/approve:
+    post:
+      tags: [Review]
+      operationId: approveReview
+      description: "Approves a review, as a user who has signed in and is none of its authors."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {name: review, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ApproveReview"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Review"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/graphs/{graph}/release:
     get:
       tags: [Release]
@@ -1663,7 +1677,7 @@ paths:
     get:
       tags: [Access]
       operationId: listTokens
-      description: "Lists the tenant's tokens, oldest first, without their secrets. This needs the right to administer all graphs."
+      description: "Lists the tenant's tokens, oldest first, without their secrets. A user who does not administer all graphs gets the own ones."
       parameters:
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -1673,7 +1687,7 @@ paths:
     post:
       tags: [Access]
       operationId: createToken
-      description: "Creates a token for the caller's tenant. Only this response contains the secret, in `token`. A repeated request with the same Idempotency-Key gets the response without it. This needs the right to administer all graphs."
+      description: "Creates a token for the caller's tenant. Only this response contains the secret, in `token`. A repeated request with the same Idempotency-Key gets the response without it. Users create tokens for themselves; others need the right to administer all graphs."
       parameters:
         - {$ref: "#/components/parameters/idempotencyKey"}
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateToken"}}}}
@@ -1703,7 +1717,7 @@ paths:
     post:
       tags: [Access]
       operationId: beginSession
-      description: "Signs a browser in with an access token, or with the one-time code of the link that `hedgerow up` prints. The response sets a cookie that stands for the token, for at most a week. It ends when the token is revoked. A write with the cookie needs `Sec-Fetch-Site: same-origin`."
+      description: "Signs a browser in with a password, an access token, or the one-time code of the link that `hedgerow up` prints. The response sets a cookie that stands for the token, for at most a week. It ends when the token is revoked. A write with the cookie needs `Sec-Fetch-Site: same-origin`."
       security: []
       requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/SignIn"}}}}
       responses:
@@ -1712,10 +1726,158 @@ paths:
     delete:
       tags: [Access]
       operationId: endSession
-      description: "Signs the browser out. Its cookie is not valid from now on."
+      description: "Ends the session of the cookie, or of the bearer token."
       security: []
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Session"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/users:
+    get:
+      tags: [User]
+      operationId: listUsers
+      description: "Lists the tenant's users."
+      parameters:
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/UserPage"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [User]
+      operationId: createUser
+      description: "Creates a user with a password, and without any grant."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CreateUser"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangedUser"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/users/{user}:
+    put:
+      tags: [User]
+      operationId: changeUser
+      description: "Sets the password of a user, or disables or enables the user."
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangeUser"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangedUser"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [User]
+      operationId: deleteUser
+      description: "Deletes a user with its sessions and tokens. The audit log then shows only its id. Commits keep their actor."
+      parameters:
+        - {name: user, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangedUser"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/password:
+    post:
+      tags: [User]
+      operationId: changePassword
+      description: "Changes the password of the caller, and ends all its sessions."
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangePassword"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ChangedUser"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/sign-in:
+    get:
+      tags: [User]
+      operationId: showSignIn
+      description: "Says how the users of a tenant sign in."
+      security: []
+      parameters:
+        - {name: tenant, in: query, description: "Default: `default`", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/SignInOptions"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [User]
+      operationId: signIn
+      description: "Exchanges a password for a session of 12 hours."
+      security: []
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Credentials"}}}}
+      responses:
+        "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/SessionToken"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/policy:
+    get:
+      tags: [User]
+      operationId: showPolicy
+      description: "Shows the tenant's policy."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/AccessPolicy"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    post:
+      tags: [User]
+      operationId: applyPolicy
+      description: "Replaces the policy. One with errors is refused with their lines, and the old one stays."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/ApplyPolicy"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/AccessPolicy"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/policy/explanation:
+    get:
+      tags: [User]
+      operationId: explainPolicy
+      description: "Names the rule that allows a user an action, or says what is missing. Users can ask about themselves."
+      parameters:
+        - {name: user, in: query, required: true, schema: {type: string}}
+        - {name: action, in: query, required: true, description: "Run, read, write, schema, release, approve, create or administer", schema: {type: string}}
+        - {name: graph, in: query, required: true, description: "A name, which need not exist", schema: {type: string}}
+        - {name: branch, in: query, description: "Default: main", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Explanation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/tenants/{tenant}/oidc:
+    get:
+      tags: [User]
+      operationId: showOidc
+      description: "Shows the identity provider of a tenant. This is for the operator."
+      parameters:
+        - {name: tenant, in: path, required: true, schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/OidcProvider"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    put:
+      tags: [User]
+      operationId: setOidc
+      description: "Sets the identity provider of a tenant, whose host must be in `oidc-hosts`. This is for the operator."
+      parameters:
+        - {name: tenant, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/OidcProvider"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/OidcProvider"}}}}
+        default: {$ref: "#/components/responses/problem"}
+    delete:
+      tags: [User]
+      operationId: deleteOidc
+      description: "Removes the identity provider of a tenant. Sessions last until they expire. This is for the operator."
+      parameters:
+        - {name: tenant, in: path, required: true, schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/OidcProvider"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/audit:
+    get:
+      tags: [User]
+      operationId: listAudit
+      description: "Lists the tenant's audit log of all cells, oldest first."
+      parameters:
+        - {name: since, in: query, description: "A time in ISO 8601", schema: {type: string}}
+        - {name: user, in: query, description: "The name of a user or a token, or the id of a user", schema: {type: string}}
+        - {name: graph, in: query, schema: {type: string}}
+        - {name: newest, in: query, description: "Whether the newest comes first", schema: {type: boolean, default: false}}
+        - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/AuditPage"}}}}
         default: {$ref: "#/components/responses/problem"}
   /v1/tables/{action}:
     post:
@@ -1886,6 +2048,14 @@ paths:
       responses:
         "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
         default: {$ref: "#/components/responses/problem"}
+  /audit:
+    get:
+      tags: [Console]
+      operationId: consoleAudit
+      security: []
+      responses:
+        "200": {description: Success, content: {"text/html": {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/problem"}
   /g/{name}:
     get:
       tags: [Console]
@@ -1954,6 +2124,15 @@ components:
         issuer: {type: string}
         createdAt: {type: string, format: date-time}
         expiresAt: {type: string, format: date-time}
+    AccessPolicy:
+      description: "The policy of a tenant."
+      type: object
+      required: [version, text]
+      properties:
+        version: {type: integer, description: "0 before the first"}
+        text: {type: string, description: "In YAML, as it was applied"}
+        changes: {type: array, items: {type: string}, description: "Of an application or its preview: the rules and groups that differ"}
+        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm it. It holds for them after `registry-grace` at the latest."}
     AcquireLock:
       description: "A claim, or its renewal when the request has a token."
       type: object
@@ -1972,6 +2151,29 @@ components:
         allowProtected: {type: boolean, description: "Whether it may commit to a protected main"}
         replace: {type: boolean, description: "Whether it replaces a source, and the rows of existing types"}
       additionalProperties: false
+    ApplyPolicy:
+      description: "A request to replace the policy."
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+        preview: {type: boolean, description: "Only checks it, and lists the changes"}
+        ifVersion: {type: integer, description: "Fails unless the present policy has this version"}
+      additionalProperties: false
+    Approvals:
+      description: "Who has approved what would be merged now."
+      type: object
+      required: [needed, users]
+      properties:
+        needed: {type: integer, description: "By the target branch"}
+        users: {type: array, items: {type: string}}
+    ApproveReview:
+      description: "A request to approve a review. Another commit or decision voids the approval."
+      type: object
+      properties:
+        ifFrom: {type: string, description: "The `fromCommit` that the caller has seen. It is needed if the review was updated."}
+        ifDecisions: {type: string, description: "The `decisions` that the caller has seen"}
+      additionalProperties: false
     ArchivedBackup:
       description: "A backup in the archive location."
       type: object
@@ -1985,6 +2187,32 @@ components:
       required: [backups]
       properties:
         backups: {type: array, items: {$ref: "#/components/schemas/ArchivedBackup"}}
+    AuditEntry:
+      description: "Who did what. It has no row, key, parameter, password or query text."
+      type: object
+      required: [time, cell, action, outcome, count]
+      properties:
+        time: {type: string, format: date-time}
+        cell: {type: string}
+        user: {type: string, description: "The name, or the id after the deletion of the user"}
+        client: {type: string, description: "The name of the token or agent"}
+        token: {type: string, description: "Its id, or that of the session"}
+        address: {type: string, description: "Of the client"}
+        action: {type: string}
+        graph: {type: string, description: "Its name at that time"}
+        object: {type: string}
+        outcome: {type: string, enum: [done, requested, refused], description: "`requested` was written before an action that can have failed"}
+        result: {type: string, description: "The id of a commit or operation, or a setting"}
+        count: {type: integer, description: "Of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1"}
+    AuditPage:
+      description: "Entries of all cells. A page can be empty although more follow."
+      type: object
+      required: [entries, cursor, more]
+      properties:
+        entries: {type: array, items: {$ref: "#/components/schemas/AuditEntry"}}
+        cursor: {type: string, description: "Continues after them, also later"}
+        more: {type: boolean, description: "Whether the cells that have answered have further entries now"}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer. The cursor keeps their positions."}
     Backup:
       description: "A backup on the node's machine, and the newest transaction in it."
       type: object
@@ -2004,7 +2232,7 @@ components:
     Branch:
       description: "A branch and its head. Every branch except the first has its parent and the commit at which it starts."
       type: object
-      required: [graph, name, commit, protected, allowSelfMerge, ahead, behind, may, deleteOnMerge]
+      required: [graph, name, commit, protected, allowSelfMerge, approvals, ahead, behind, may, deleteOnMerge]
       properties:
         graph: {type: string}
         name: {type: string}
@@ -2014,6 +2242,7 @@ components:
         forkedAt: {type: string, description: "The commit of the parent at which the branch starts"}
         protected: {type: boolean, description: "Whether only merges of reviews change it"}
         allowSelfMerge: {type: boolean, description: "Whether authors may merge their own reviews although it is protected"}
+        approvals: {type: integer, description: "How many other people must approve a review of it"}
         owner: {type: string, description: "Among tokens with a branch prefix, the only one that may change it"}
         ahead: {type: integer, description: "The number of commits that the parent does not contain, at most 100"}
         behind: {type: integer, description: "The number of commits of the parent that the branch does not contain, at most 100"}
@@ -2103,6 +2332,7 @@ components:
       properties:
         protected: {type: boolean}
         allowSelfMerge: {type: boolean, default: false, description: "Whether authors may merge their own reviews into the protected branch"}
+        approvals: {type: integer, minimum: 0, maximum: 10, description: "How many users who are not its authors must approve a review. Then administrators cannot commit directly either. Default: as before."}
       additionalProperties: false
     ChangeGraphs:
       description: "A request to change the schemas of many graphs."
@@ -2143,6 +2373,14 @@ components:
       properties:
         node: {type: string}
         group: {type: integer, minimum: 0, default: 0}
+      additionalProperties: false
+    ChangePassword:
+      description: "A request of a user to change the own password."
+      type: object
+      required: [current, password]
+      properties:
+        current: {type: string}
+        password: {type: string}
       additionalProperties: false
     ChangeRelease:
       description: "A change of a release."
@@ -2187,6 +2425,13 @@ components:
       properties:
         action: {type: string, enum: [touch, pause, resume, skip, rebuild, migrate]}
       additionalProperties: false
+    ChangeUser:
+      description: "A request to change a user."
+      type: object
+      properties:
+        password: {type: string, description: "A new one, which ends the user's sessions"}
+        disabled: {type: boolean, description: "True ends all sessions and tokens of the user, and refuses sign-ins"}
+      additionalProperties: false
     ChangeView:
       description: "A changed row as people and models read it. In all of its texts, backslashes and characters that are invisible or control a display are escaped."
       type: object
@@ -2222,6 +2467,13 @@ components:
       properties:
         from: {type: array, items: {}}
         to: {type: array, items: {}}
+    ChangedUser:
+      description: "A user after a change."
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest."}
     CheckQuery:
       description: "A request to check a query without running it."
       type: object
@@ -2441,7 +2693,24 @@ components:
         graphs: {type: array, items: {type: string}, maxItems: 100, description: "Names or ids of graphs, or patterns in which an asterisk stands for any characters. The token sees only these. Default: all graphs. An empty list means none."}
         branches: {type: string, description: "The prefix of branches that the token can write, such as `agent/`, or one name followed by `$`. Default: all branches. An empty text means none."}
         queries: {type: array, items: {type: string}, maxItems: 1000, description: "Names of stored queries. The token can then only run these, on its `graphs`, with their text of `main`. A mutation also needs the right `write`."}
-        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires"}
+        validSeconds: {type: integer, minimum: 1, maximum: 315360000, description: "Default: never expires. The token of a user needs it."}
+        ownerless: {type: boolean, description: "Whether an administrator who has signed in creates a token that is independent of users. Otherwise it has at most the present grants of its owner, and never approves."}
+      additionalProperties: false
+    CreateUser:
+      description: "A request to create a user."
+      type: object
+      required: [name, password]
+      properties:
+        name: {type: string, description: "1 to 64 of a-z, 0-9, '.', '_' and '-'. It is never used again."}
+        password: {type: string, description: "8 to 1,024 characters"}
+      additionalProperties: false
+    Credentials:
+      description: "An attempt to sign in with a password."
+      type: object
+      required: [user, password]
+      properties:
+        user: {type: string, description: "`NAME`, or `TENANT/NAME`"}
+        password: {type: string}
       additionalProperties: false
     DecideConflict:
       description: "A decision about a conflict; `take: none` withdraws it."
@@ -2550,6 +2819,14 @@ components:
         type: {type: string}
         key: {type: array, items: {type: string}, description: "The values of its key as text, or its generated id"}
       additionalProperties: false
+    Explanation:
+      description: "Whether a user may do something."
+      type: object
+      required: [allowed, reason]
+      properties:
+        allowed: {type: boolean}
+        rule: {type: string, description: "The first one that grants it"}
+        reason: {type: string, description: "A sentence, also about the protection of the branch"}
     Feed:
       description: "A page of commits after a given one with their changed rows, oldest first. `next` is the position of the next page."
       type: object
@@ -2642,6 +2919,16 @@ components:
         text: {type: string, maxLength: 1048576}
         edition: {type: integer, description: "Of the language. Only 2 is supported. There is no default, because the same text can have another meaning in edition 3."}
       additionalProperties: false
+    Grant:
+      description: "What a rule of the policy allows a user."
+      type: object
+      required: [rule, actions, graphs, branches, queries]
+      properties:
+        rule: {type: string}
+        actions: {type: array, items: {type: string}}
+        graphs: {type: array, items: {type: string}, description: Patterns}
+        branches: {type: array, items: {type: string}, description: "Patterns; they restrict only changes"}
+        queries: {type: array, items: {type: string}, description: "Of the action `run`"}
     Graph:
       description: "A graph with its default branch, row counts and last operation."
       type: object
@@ -3098,6 +3385,28 @@ components:
         id: {type: string}
         name: {type: string}
         cell: {type: string}
+    OidcClient:
+      description: "Hedgerow as a public client of an identity provider."
+      type: object
+      required: [issuer, clientId, publicUrl, tokenEndpoint]
+      properties:
+        issuer: {type: string}
+        clientId: {type: string}
+        publicUrl: {type: string}
+        tokenEndpoint: {type: string}
+        deviceEndpoint: {type: string, description: "Of RFC 8628, if the provider has one"}
+    OidcProvider:
+      description: "The OpenID Connect provider of a tenant."
+      type: object
+      required: [issuer, clientId, publicUrl]
+      properties:
+        issuer: {type: string, description: "Its URL, exactly as in its tokens"}
+        clientId: {type: string, description: "Of a public client with PKCE and the device flow"}
+        publicUrl: {type: string, description: "At which browsers and agents reach Hedgerow"}
+        audience: {type: string, description: "Of access tokens for REST and Bolt; default: the public URL. That of MCP is the public URL and `/mcp`."}
+        nameClaim: {type: string, description: "Default: `preferred_username`"}
+        groupsClaim: {type: string, description: "Default: `groups`"}
+      additionalProperties: false
     OpenReview:
       description: "A request to open a review."
       type: object
@@ -3614,6 +3923,7 @@ components:
         merged: {type: string, description: "The commit of the merge"}
         leftOut: {type: array, items: {$ref: "#/components/schemas/LeftOut"}, description: "What reviewers have taken out of the branch; absent in lists"}
         notAutomatic: {type: string, description: "Why the rule of `into` has not merged it"}
+        approvals: {$ref: "#/components/schemas/Approvals", description: "Absent if there are none and none are needed, and in lists"}
     ReviewConflict:
       description: "A conflict, and the decision that applies to its present values."
       type: object
@@ -3882,23 +4192,41 @@ components:
       properties:
         name: {type: string}
         tenant: {type: string}
-        right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
+        right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens. Of a user, the highest on any graph."}
         graphs: {type: array, items: {type: string}}
         branches: {type: string}
         queries: {type: array, items: {type: string}}
+        user: {type: string, description: "Who has signed in, or owns the token"}
+        grants: {type: array, items: {$ref: "#/components/schemas/Grant"}, description: "Of that user"}
     Session:
       description: "A session of a browser, whose secret is only in its cookie."
       type: object
       required: [expiresAt]
       properties:
         expiresAt: {type: string, format: date-time}
+    SessionToken:
+      description: "A session, whose secret is sent like an access token."
+      type: object
+      required: [token, expiresAt]
+      properties:
+        token: {type: string}
+        expiresAt: {type: string, format: date-time}
     SignIn:
-      description: "A request to sign in, with either a one-time code or an access token."
+      description: "A request to sign in, with a one-time code, an access token, or the name and password of a user."
       type: object
       properties:
         code: {type: string}
         token: {type: string}
+        user: {type: string}
+        password: {type: string}
       additionalProperties: false
+    SignInOptions:
+      description: "What a client needs to sign a user of a tenant in."
+      type: object
+      required: [passwords]
+      properties:
+        passwords: {type: boolean, description: "Whether the tenant has had users with a password"}
+        provider: {$ref: "#/components/schemas/OidcClient"}
     SlowQueries:
       description: "The queries that a node has run since its start, by their text."
       type: object
@@ -4124,7 +4452,7 @@ components:
       properties:
         id: {type: string}
         token: {type: string, description: "The secret. Only the first response to the request contains it."}
-        name: {type: string}
+        name: {type: string, description: "The actor of its commits: `USER via NAME` if a user owns it"}
         tenant: {type: string}
         right: {type: string, enum: [read, write, administer], description: "`write` includes `read`. `administer` includes both, and the deletion of graphs and the administration of tokens."}
         graphs: {type: array, items: {type: string}, description: "The graphs that the token sees, as far as they exist. Absent: all graphs."}
@@ -4163,6 +4491,25 @@ components:
         into: {type: string, description: "Default: `main`"}
         message: {type: string}
       additionalProperties: false
+    User:
+      description: "A person or service that signs in. The policy gives it its grants."
+      type: object
+      required: [id, name, groups, disabled, createdAt]
+      properties:
+        id: {type: string}
+        name: {type: string}
+        issuer: {type: string, description: "Of the identity provider; absent for a user with a password"}
+        groups: {type: array, items: {type: string}, description: "That the provider has named last"}
+        disabled: {type: boolean}
+        createdAt: {type: string, format: date-time}
+        signedInAt: {type: string, format: date-time, description: "The last time, to a day"}
+    UserPage:
+      description: "A page of users, ordered by name. `next` is the position of the next page."
+      type: object
+      required: [users]
+      properties:
+        users: {type: array, items: {$ref: "#/components/schemas/User"}}
+        next: {type: string}
     Version:
       description: "The versions of the node and its parts."
       type: object

@@ -18,8 +18,8 @@ import dev.hedgerow.api.ReleaseEndpoints;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.Membership;
 import dev.hedgerow.cells.Router;
-import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Problems;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.http.HttpCall;
@@ -93,8 +93,7 @@ class ForwarderTest {
     }
 
     private static Principal caller(String token) {
-        return new Principal(
-                token, token, token, "default", AccessLevel.WRITE, Principal.Scope.TENANT);
+        return Principal.ofNode(token, token, "default", Privilege.WRITE);
     }
 
     private Forwarder forwarder(HttpHandler first) throws IOException {
@@ -183,9 +182,9 @@ class ForwarderTest {
         "/merge, false, WRITE, 0"
     })
     void onlyAReadWhoseAnswerIsLostGoesToTheNextMember(
-            String path, boolean readOnly, AccessLevel right, int repeats) throws IOException {
+            String path, boolean readOnly, Privilege right, int repeats) throws IOException {
         Forwarder forwarder = forwarder(HttpExchange::close);
-        var caller = new Principal("app", "app", "app", "default", right, Principal.Scope.TENANT);
+        var caller = Principal.ofNode("app", "app", "default", right);
         Endpoint<?, ?> endpoint =
                 Endpoints.all().stream()
                         .filter(each -> each.toString().equals("POST /v1/graphs/{graph}" + path))

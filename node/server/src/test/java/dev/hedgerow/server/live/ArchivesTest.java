@@ -337,7 +337,7 @@ final class ArchivesTest {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
             Core all = server.node().core();
-            var dump = all.catalog().dump(all.accessTokens().caller(server.token()), "shop");
+            var dump = all.catalog().dump(all.accessTokens().caller(server.token(), ""), "shop");
             assertThatThrownBy(() ->
                             dump.accept(_ -> {
                                 hibernate(server);

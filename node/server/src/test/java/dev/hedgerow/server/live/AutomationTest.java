@@ -336,7 +336,11 @@ final class AutomationTest {
                         LoadRequest.Mode.MERGE);
 
         assertThatThrownBy(() ->
-                        core.rows().load(core.accessTokens().caller(server.token()), "towns", load))
+                        core.rows()
+                                .load(
+                                        core.accessTokens().caller(server.token(), ""),
+                                        "towns",
+                                        load))
                 .hasMessageContaining("was cancelled");
 
         assertThat(lastOperation().get("state").asString()).isEqualTo("cancelled");
@@ -376,7 +380,7 @@ final class AutomationTest {
         assertThatThrownBy(() ->
                         core.catalog()
                                 .loadDump(
-                                        core.accessTokens().caller(server.token()),
+                                        core.accessTokens().caller(server.token(), ""),
                                         "loaded",
                                         dump,
                                         Optional.empty()))

@@ -240,7 +240,8 @@ final class LiveServer implements AutoCloseable {
                         NodeConfiguration.LogOptions.DEFAULT,
                         mode.cluster(),
                         flagged.cell(),
-                        flagged.egress());
+                        flagged.egress(),
+                        flagged.access());
         var files = new NodeFiles(data, folder.resolve("home"));
         bodyMemory = limits.bodies().memoryMax();
         restContext = new RestContext(environment, quotas, limits.bodies().memoryMax());
@@ -271,13 +272,15 @@ final class LiveServer implements AutoCloseable {
                                 Stream.concat(
                                                 routes.stream(),
                                                 Stream.of(
-                                                        gateway.link(),
-                                                        new McpRoute(
-                                                                        gateway.routes(),
-                                                                        restContext::authenticate,
-                                                                        "1",
-                                                                        environment)
-                                                                .route()))
+                                                                List.of(gateway.link()),
+                                                                sessions.redirects(),
+                                                                new McpRoute(
+                                                                                gateway.routes(),
+                                                                                restContext,
+                                                                                "1",
+                                                                                environment)
+                                                                        .routes())
+                                                        .flatMap(List::stream))
                                         .toList()),
                         environment,
                         meters);
@@ -553,12 +556,69 @@ final class LiveServer implements AutoCloseable {
     }
 
     /** Starts a further cell of this node's fleet, which closes with it. */
-    void addCell(String name) {
+    LiveServer addCell(String name) {
         Path folder = data.resolveSibling(name);
         try {
             cells.add(withFlags(folder, invited(folder, Map.of("name", name))));
+            return cells.getLast();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Replaces the policy. */
+    void policy(String rules) {
+        Answer applied = ask(token, "POST", "/v1/policy", Map.of("text", rules));
+        if (applied.status() != 200) {
+            throw new AssertionError(applied.body());
+        }
+    }
+
+    /** Calls a tool of MCP. */
+    Answer tool(String bearer, String name, Map<String, ?> arguments) {
+        return ask(
+                bearer,
+                "POST",
+                "/mcp",
+                Map.of(
+                        "jsonrpc",
+                        "2.0",
+                        "id",
+                        1,
+                        "method",
+                        "tools/call",
+                        "params",
+                        Map.of("name", name, "arguments", arguments)),
+                Map.of("Accept", "application/json"));
+    }
+
+    Answer cypher(String bearer, String graph, String branch, String text) {
+        return ask(
+                bearer,
+                "POST",
+                "/v1/graphs/%s/query".formatted(graph),
+                Map.of("cypher", text, "at", branch));
+    }
+
+    /** The entries of the audit log, as {@code who|action|graph|outcome}. */
+    List<String> audit(String filter) {
+        var all = new ArrayList<String>();
+        JsonNode page;
+        String cursor = "";
+        do {
+            page = get("/v1/audit?limit=7%s&after=%s".formatted(filter, cursor)).json();
+            page.get("entries")
+                    .forEach(each ->
+                            all.add(
+                                    String.join(
+                                            "|",
+                                            each.path("user")
+                                                    .asString(each.path("client").asString("")),
+                                            each.get("action").asString(),
+                                            each.path("graph").asString(""),
+                                            each.get("outcome").asString())));
+            cursor = page.get("cursor").asString();
+        } while (page.get("more").asBoolean());
+        return all;
     }
 }

@@ -136,7 +136,7 @@ class SessionTest {
 
     @Test
     void codeSignsInOnce() {
-        var administrator = server.node().core().accessTokens().caller(server.token());
+        var administrator = server.node().core().accessTokens().caller(server.token(), "");
         String code = server.sessions().code(administrator);
 
         assertThat(read(server, pair(signIn("code", code)))).isEqualTo(200);

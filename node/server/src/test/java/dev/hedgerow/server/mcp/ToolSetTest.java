@@ -19,7 +19,7 @@ class ToolSetTest {
     @CsvSource({"list_queries, UNAVAILABLE", "run_query, OUTCOME_UNKNOWN"})
     void onlyAToolThatWritesHasAnUnknownOutcome(String name, Failure expected) {
         var tools = new ToolSet(new LocalRequests(List.of()), Environment.system().clock());
-        var caller = new ToolSet.Caller("token", Optional.empty(), "");
+        var caller = new ToolSet.Caller("token", Optional.empty(), "", "");
         var lost =
                 new ToolSet.Tool(
                         tools.find(name, caller).orElseThrow().description(),

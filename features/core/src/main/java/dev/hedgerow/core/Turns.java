@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.core;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /** Lets one caller at a time work on a key, in the order of their arrival. */
-final class Turns<K> {
+public final class Turns<K> {
     private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     private final LoadingCache<K, ReentrantLock> locks =
@@ -22,13 +22,13 @@ final class Turns<K> {
     /**
      * @throws HedgerowException OVERLOADED after a long wait
      */
-    <T> T take(K key, Supplier<T> work) {
+    public <T> T take(K key, Supplier<T> work) {
         ReentrantLock lock = locks.get(key);
         try {
             if (!lock.tryLock(WAIT_MAX.toSeconds(), TimeUnit.SECONDS)) {
                 throw HedgerowException.of(
                         Failure.OVERLOADED,
-                        "Others have worked on the same merge for a minute: try again");
+                        "Others have worked on the same thing for a minute: try again");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

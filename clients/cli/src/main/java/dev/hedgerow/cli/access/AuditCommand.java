@@ -1,0 +1,131 @@
+package dev.hedgerow.cli.access;
+
+import dev.hedgerow.api.AuditEntry;
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cli.command.TokenCommands;
+import dev.hedgerow.cli.session.JsonOutput;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.kernel.Clock;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import tools.jackson.databind.SerializationFeature;
+
+/** The command {@code audit}. */
+public final class AuditCommand {
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private final Session session;
+
+    public AuditCommand(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "audit",
+            description =
+                    "Print the audit log of all cells, oldest first; with -o json as JSON lines")
+    int audit(
+            @Option(
+                            names = "--since",
+                            paramLabel = "TIME",
+                            description = "Such as 12h, 30d or 2030-01-31; default: all")
+                    Optional<String> since,
+            @Option(names = "--user", paramLabel = "NAME", description = "Only this user or token")
+                    Optional<String> user,
+            @Option(
+                            names = "--graph",
+                            paramLabel = "NAME",
+                            description = "Only the graph that had this name")
+                    Optional<String> graph,
+            @Option(
+                            names = "--after",
+                            paramLabel = "CURSOR",
+                            description =
+                                    "Continue after the cursor that JSON lines have after each page")
+                    Optional<String> after,
+            @Option(names = "--follow", description = "Wait for further entries") boolean follow)
+            throws IOException {
+        Clock clock = session.environment().clock();
+        Optional<String> from =
+                since.map(text ->
+                        text.contains("-")
+                                ? text
+                                : clock.instant()
+                                        .minus(TokenCommands.Durations.parse(text))
+                                        .toString());
+        Optional<String> cursor = after;
+        Optional<List<String>> silent = Optional.empty();
+        while (true) {
+            AuditEntry.Page page =
+                    session.node()
+                            .call(
+                                    UserEndpoints.LIST_AUDIT,
+                                    new UserEndpoints.ListAuditRequest(
+                                            from,
+                                            user,
+                                            graph,
+                                            false,
+                                            new PageRequest(PageRequest.LIMIT_MAX, cursor)));
+            page.entries().forEach(each -> session.print(session.json() ? json(each) : line(each)));
+            cursor = Optional.of(page.cursor()).filter(text -> !text.isEmpty());
+            if (session.json() && !page.entries().isEmpty()) {
+                session.print(json(Map.of("cursor", page.cursor())));
+            }
+            if (!page.silentCells().equals(silent)) {
+                silent = page.silentCells();
+                session.warnOfSilent(silent);
+            }
+            session.terminal().out().flush();
+            session.terminal().check();
+            if (!page.more() && !follow) {
+                return silent.isEmpty() ? 0 : 1;
+            }
+            if (!page.more()) {
+                clock.sleep(POLL);
+            }
+        }
+    }
+
+    private static String json(Object value) {
+        return JsonOutput.MAPPER
+                .writer()
+                .without(SerializationFeature.INDENT_OUTPUT)
+                .writeValueAsString(value);
+    }
+
+    private static String line(AuditEntry entry) {
+        String who =
+                Stream.of(entry.user(), entry.client())
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining(" via "));
+        String what =
+                Stream.of(
+                                entry.graph(),
+                                entry.object(),
+                                entry.result().map("(%s)"::formatted),
+                                entry.address().map("from "::concat),
+                                Optional.of(entry.count() + " times")
+                                        .filter(_ -> entry.count() > 1))
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining(" "));
+        return TextFormat.plain(
+                "%s  %-9s  %s: %s  %s"
+                        .formatted(
+                                entry.time().truncatedTo(ChronoUnit.SECONDS),
+                                entry.outcome(),
+                                who.isEmpty() ? "unknown" : who,
+                                entry.action(),
+                                what)
+                        .strip());
+    }
+}

@@ -1,0 +1,178 @@
+package dev.hedgerow.cli.access;
+
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.SignIn;
+import dev.hedgerow.api.Token;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cli.session.SavedLogin;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.Address;
+import dev.hedgerow.client.HedgerowClient;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands {@code login} and {@code logout}. */
+public final class LoginCommands {
+    private static final Duration SLOWER = Duration.ofSeconds(5);
+
+    private final Session session;
+
+    public LoginCommands(Session session) {
+        this.session = session;
+    }
+
+    @Command(
+            name = "login",
+            description = "Sign in as a user, for all further commands and for Python")
+    int login(
+            @Parameters(paramLabel = "URL", description = "The address of the server")
+                    String address,
+            @Option(
+                            names = "--user",
+                            paramLabel = "NAME",
+                            description =
+                                    "Sign in with a password, from the terminal or standard input; default: at the identity provider")
+                    Optional<String> user,
+            @Option(names = "--tenant", paramLabel = "NAME", description = "Default: default")
+                    Optional<String> tenant)
+            throws IOException {
+        String url = Address.url(address).toString();
+        HedgerowClient node = session.connect(url, Optional.empty());
+        SavedLogin login;
+        if (user.isPresent()) {
+            SignIn.SessionToken given =
+                    node.call(
+                            UserEndpoints.SIGN_IN,
+                            new SignIn.Credentials(
+                                    tenant.map(name -> name + "/").orElse("") + user.get(),
+                                    new PasswordPrompt().read("Password")));
+            login =
+                    new SavedLogin(
+                            url,
+                            given.token(),
+                            given.expiresAt().getEpochSecond(),
+                            Optional.empty());
+        } else {
+            login =
+                    atProvider(
+                            url,
+                            node.call(
+                                            UserEndpoints.SHOW_SIGN_IN,
+                                            new UserEndpoints.SignInOptionsRequest(tenant))
+                                    .provider()
+                                    .filter(each -> each.deviceEndpoint().isPresent())
+                                    .orElseThrow(() ->
+                                            UsageErrors.of(
+                                                    "The tenant has no identity provider with the device flow: add --user NAME")));
+        }
+        Token.Self self =
+                session.connect(url, Optional.of(login.token()))
+                        .call(AccessEndpoints.SHOW_OWN_TOKEN);
+        var _ = login.save(SavedLogin.file(session));
+        return session.answer(
+                self, _ -> session.print("Signed in to %s as %s".formatted(url, self.name())));
+    }
+
+    /** The device flow of RFC 8628. */
+    private SavedLogin atProvider(String url, SignIn.Client provider) {
+        DeviceAuthorizationSuccessResponse code = begin(provider);
+        session.terminal()
+                .err()
+                .printf(
+                        "Open %s and confirm the code %s%n",
+                        TextFormat.plain(
+                                Objects.requireNonNullElse(
+                                                code.getVerificationURIComplete(),
+                                                code.getVerificationURI())
+                                        .toString()),
+                        TextFormat.plain(code.getUserCode().getValue()));
+        var endpoint = new SavedLogin.Refresh(provider.tokenEndpoint(), provider.clientId(), "");
+        Clock clock = session.environment().clock();
+        Deadline end = clock.deadline(Duration.ofSeconds(code.getLifetime()));
+        for (Duration pause = Duration.ofSeconds(Math.max(1, code.getInterval()));
+                !end.passed(clock); ) {
+            clock.sleep(pause);
+            TokenResponse response =
+                    SavedLogin.request(endpoint, new DeviceCodeGrant(code.getDeviceCode()));
+            if (response.indicatesSuccess()) {
+                return SavedLogin.of(
+                        url, response.toSuccessResponse().getTokens(), endpoint, clock.instant());
+            }
+            String error = String.valueOf(response.toErrorResponse().getErrorObject().getCode());
+            if (error.equals("slow_down")) {
+                pause = pause.plus(SLOWER);
+            } else if (!error.equals("authorization_pending")) {
+                throw refused(error);
+            }
+        }
+        throw refused("expired_token");
+    }
+
+    private static DeviceAuthorizationSuccessResponse begin(SignIn.Client provider) {
+        try {
+            var request =
+                    new DeviceAuthorizationRequest.Builder(new ClientID(provider.clientId()))
+                            .scope(new Scope("openid", "profile"))
+                            .endpointURI(URI.create(provider.deviceEndpoint().orElseThrow()))
+                            .build();
+            var response =
+                    DeviceAuthorizationResponse.parse(SavedLogin.send(request.toHTTPRequest()));
+            if (!response.indicatesSuccess()) {
+                throw refused(
+                        String.valueOf(
+                                response.toErrorResponse().getErrorObject().getDescription()));
+            }
+            return response.toSuccessResponse();
+        } catch (IOException | ParseException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.UNAVAILABLE,
+                    "The identity provider %s does not answer".formatted(provider.issuer()));
+        }
+    }
+
+    private static HedgerowException refused(String error) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                "The identity provider has refused the sign-in: " + TextFormat.plain(error));
+    }
+
+    @Command(name = "logout", description = "Forget the sign-in, and end its session")
+    int logout() throws IOException {
+        Optional<SavedLogin> login = SavedLogin.read(SavedLogin.file(session));
+        Files.deleteIfExists(SavedLogin.file(session));
+        // a JWT is valid until it expires
+        login.filter(each -> each.refresh().isEmpty())
+                .ifPresent(each ->
+                        session.connect(each.url(), Optional.of(each.token()))
+                                .call(AccessEndpoints.END_SESSION));
+        return session.answer(
+                Map.of("signedOut", login.isPresent()),
+                _ ->
+                        session.print(
+                                login.map(each -> "Signed out of " + each.url())
+                                        .orElse("You were not signed in.")));
+    }
+}

@@ -1,0 +1,37 @@
+package dev.hedgerow.cli.access;
+
+import dev.hedgerow.cli.session.UsageErrors;
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads passwords from the terminal without an echo, or else as lines of standard input. An
+ * argument would be in the list of processes.
+ */
+final class PasswordPrompt {
+    private final @Nullable Console console = System.console();
+    private final BufferedReader lines =
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+
+    String read(String title) throws IOException {
+        Optional<String> typed =
+                console == null
+                        ? Optional.ofNullable(lines.readLine())
+                        : Optional.ofNullable(console.readPassword("%s: ", title)).map(String::new);
+        return typed.orElseThrow(
+                () -> UsageErrors.of("Type the password, or send it as a line on standard input"));
+    }
+
+    String readNew() throws IOException {
+        String first = read("New password");
+        if (console != null && !read("Again").equals(first)) {
+            throw UsageErrors.of("The passwords differ; nothing was changed");
+        }
+        return first;
+    }
+}

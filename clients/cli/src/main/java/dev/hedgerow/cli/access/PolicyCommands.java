@@ -1,0 +1,106 @@
+package dev.hedgerow.cli.access;
+
+import dev.hedgerow.api.AccessPolicy;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands of {@code policy}. */
+@Command(name = "policy", description = "Show, apply and explain the rules for users")
+public final class PolicyCommands implements PlainCommand.Group {
+    private final Session session;
+
+    public PolicyCommands(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of("show", UserEndpoints.SHOW_POLICY, "Print the policy")
+                        .saying(policy ->
+                                "# version %d%n%s"
+                                        .formatted(
+                                                policy.version(),
+                                                policy.text()
+                                                        .replaceFirst("^# version [0-9]+\n", "")
+                                                        .stripTrailing())));
+    }
+
+    @Command(name = "apply", description = "Replace the policy by a YAML file")
+    int apply(
+            @Parameters(paramLabel = "FILE") Path file,
+            @Option(names = "--preview", description = "Only check it, and list the changes")
+                    boolean preview,
+            @Option(
+                            names = "--if-version",
+                            paramLabel = "N",
+                            description = "Fail unless the present policy has this version")
+                    Optional<Long> version) {
+        String text;
+        try {
+            text = Files.readString(file);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read " + file);
+        }
+        AccessPolicy policy =
+                session.node()
+                        .call(
+                                UserEndpoints.APPLY_POLICY,
+                                new AccessPolicy.ApplyPolicy(text, Optional.of(preview), version));
+        session.warnOfUnconfirmed(policy.unconfirmed());
+        return session.answer(
+                policy,
+                _ -> {
+                    policy.changes()
+                            .orElse(List.of())
+                            .forEach(change -> session.print("It " + change));
+                    session.print(
+                            preview
+                                    ? "Nothing was changed. Apply it with --if-version "
+                                            + policy.version()
+                                    : "Applied version " + policy.version());
+                });
+    }
+
+    @Command(
+            name = "explain",
+            description = "Name the rule that allows a user an action, or exit with 1")
+    int explain(
+            @Parameters(paramLabel = "USER") String user,
+            @Parameters(
+                            paramLabel = "ACTION",
+                            description =
+                                    "run, read, write, schema, release, approve, create or administer")
+                    String action,
+            @Parameters(paramLabel = "GRAPH[@BRANCH]") String address) {
+        String[] parts = address.split("@", 2);
+        var found =
+                session.node()
+                        .call(
+                                UserEndpoints.EXPLAIN_POLICY,
+                                new UserEndpoints.ExplainRequest(
+                                        user,
+                                        action,
+                                        parts[0],
+                                        Stream.of(parts).skip(1).findAny()));
+        var _ =
+                session.answer(
+                        found,
+                        _ ->
+                                session.print(
+                                        (found.allowed() ? "Allowed. " : "Refused. ")
+                                                + found.reason()));
+        return found.allowed() ? 0 : 1;
+    }
+}

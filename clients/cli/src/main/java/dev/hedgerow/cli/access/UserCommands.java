@@ -1,0 +1,109 @@
+package dev.hedgerow.cli.access;
+
+import dev.hedgerow.api.User;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cli.session.PlainCommand;
+import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.terminal.Table;
+import dev.hedgerow.cli.terminal.TextFormat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands of {@code user}. */
+@Command(name = "user", description = "Create, list, disable and delete users")
+public final class UserCommands implements PlainCommand.Group {
+    private final Session session;
+
+    public UserCommands(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public List<PlainCommand> plainCommands() {
+        return List.of(
+                PlainCommand.of("list", UserEndpoints.LIST_USERS, "List the users")
+                        .listing(User.Page::users, UserCommands::table, "There are no users."),
+                PlainCommand.of(
+                                "delete",
+                                UserEndpoints.DELETE_USER,
+                                "Delete a user; the name is never used again")
+                        .then(user -> changed("Deleted", user)));
+    }
+
+    private static Table table(List<User> users) {
+        Table table = Table.of("NAME", "STATE", "SIGNS IN WITH", "GROUPS", "LAST SIGN-IN");
+        users.forEach(each ->
+                table.row(
+                        each.name(),
+                        each.disabled() ? "disabled" : "active",
+                        each.issuer().orElse("a password"),
+                        TextFormat.plain(String.join(", ", each.groups())),
+                        TextFormat.moment(each.signedInAt())));
+        return table;
+    }
+
+    @Command(
+            name = "create",
+            description = "Create a user with a password, from the terminal or standard input")
+    int create(@Parameters(paramLabel = "NAME") String name) throws IOException {
+        User.Changed user =
+                session.node()
+                        .call(
+                                UserEndpoints.CREATE_USER,
+                                new User.CreateUser(name, new PasswordPrompt().readNew()));
+        return session.answer(
+                user,
+                _ ->
+                        session.print(
+                                "Created the user %s. Give it grants with 'hedgerow policy apply'."
+                                        .formatted(name)));
+    }
+
+    @Command(
+            name = "password",
+            description = "Set the password of a user, or without a name change your own")
+    int password(@Parameters(paramLabel = "NAME", arity = "0..1") Optional<String> name)
+            throws IOException {
+        var prompt = new PasswordPrompt();
+        return changed(
+                "Changed the password, and ended the sessions, of",
+                name.isPresent()
+                        ? change(name.get(), Optional.of(prompt.readNew()), Optional.empty())
+                        : session.node()
+                                .call(
+                                        UserEndpoints.CHANGE_PASSWORD,
+                                        new User.ChangePassword(
+                                                prompt.read("Present password"),
+                                                prompt.readNew())));
+    }
+
+    @Command(
+            name = "disable",
+            description = "End all sessions and tokens of a user, and refuse further sign-ins")
+    int disable(@Parameters(paramLabel = "NAME") String name) {
+        return changed("Disabled", change(name, Optional.empty(), Optional.of(true)));
+    }
+
+    @Command(name = "enable", description = "Let a disabled user sign in again")
+    int enable(@Parameters(paramLabel = "NAME") String name) {
+        return changed("Enabled", change(name, Optional.empty(), Optional.of(false)));
+    }
+
+    private User.Changed change(
+            String name, Optional<String> password, Optional<Boolean> disabled) {
+        return session.node()
+                .call(
+                        UserEndpoints.CHANGE_USER,
+                        new UserEndpoints.ChangeUserRequest(
+                                name, new User.ChangeUser(password, disabled)));
+    }
+
+    private int changed(String verb, User.Changed user) {
+        session.warnOfUnconfirmed(user.unconfirmed());
+        return session.answer(
+                user, _ -> session.print("%s the user %s".formatted(verb, user.name())));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.hedgerow.cli.session;
+
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.oauth2.sdk.token.Tokens;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
+/**
+ * What {@code hedgerow login} leaves in a file that only its user can read. The Python client reads
+ * and renews it too.
+ *
+ * @param url of the node
+ * @param expires of the token, in seconds since 1970
+ * @param refresh absent for the session of a password
+ */
+public record SavedLogin(String url, String token, long expires, Optional<Refresh> refresh) {
+    /** A token is renewed so long before it expires. */
+    private static final long MARGIN_SECONDS = 20;
+
+    private static final int TIMEOUT_MILLIS = 10_000;
+
+    /** How the provider renews the token. */
+    public record Refresh(String endpoint, String clientId, String token) {}
+
+    public static Path file(Session session) {
+        return Path.of(session.variable("HOME").orElse("."), ".hedgerow", "login.json");
+    }
+
+    public static Optional<SavedLogin> read(Path file) {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(JsonOutput.MAPPER.readValue(file, SavedLogin.class));
+        } catch (JacksonException _) {
+            throw HedgerowException.of(
+                    Failure.UNAUTHENTICATED,
+                    "%s is damaged: delete it, and use 'hedgerow login'".formatted(file));
+        }
+    }
+
+    /** A temporary file has the mode 0600 from its creation on. */
+    public SavedLogin save(Path file) {
+        try {
+            Path next =
+                    Files.createTempFile(
+                            Files.createDirectories(Objects.requireNonNull(file.getParent())),
+                            "login",
+                            ".new");
+            Files.move(
+                    Files.write(next, JsonOutput.MAPPER.writeValueAsBytes(this)),
+                    file,
+                    StandardCopyOption.ATOMIC_MOVE);
+            return this;
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot write " + file);
+        }
+    }
+
+    /**
+     * @param earlier its token stays if the provider sends no new one
+     */
+    public static SavedLogin of(String url, Tokens tokens, Refresh earlier, Instant now) {
+        String next =
+                tokens.getRefreshToken() == null
+                        ? earlier.token()
+                        : tokens.getRefreshToken().getValue();
+        return new SavedLogin(
+                url,
+                tokens.getAccessToken().getValue(),
+                now.getEpochSecond() + tokens.getAccessToken().getLifetime(),
+                Optional.of(new Refresh(earlier.endpoint(), earlier.clientId(), next))
+                        .filter(_ -> !next.isEmpty()));
+    }
+
+    /** A valid token. Another process can have renewed it, so this reads the file. */
+    static String token(Path file, String url, Instant now) {
+        SavedLogin login =
+                read(file).filter(each -> each.url().equals(url)).orElseThrow(() -> ended(url));
+        if (login.expires() - MARGIN_SECONDS > now.getEpochSecond()) {
+            return login.token();
+        }
+        return login.renewed(now).save(file).token();
+    }
+
+    private SavedLogin renewed(Instant now) {
+        Refresh with = refresh.orElseThrow(() -> ended(url));
+        TokenResponse response =
+                request(with, new RefreshTokenGrant(new RefreshToken(with.token())));
+        if (!response.indicatesSuccess()) {
+            throw ended(url);
+        }
+        return of(url, response.toSuccessResponse().getTokens(), with, now);
+    }
+
+    public static TokenResponse request(Refresh provider, AuthorizationGrant grant) {
+        try {
+            return TokenResponse.parse(
+                    send(
+                            new TokenRequest.Builder(
+                                            URI.create(provider.endpoint()),
+                                            new ClientID(provider.clientId()),
+                                            grant)
+                                    .build()
+                                    .toHTTPRequest()));
+        } catch (IOException | ParseException e) {
+            throw HedgerowException.causedBy(
+                    e,
+                    Failure.UNAVAILABLE,
+                    "The identity provider does not answer at " + provider.endpoint());
+        }
+    }
+
+    public static HTTPResponse send(HTTPRequest request) throws IOException {
+        request.setConnectTimeout(TIMEOUT_MILLIS);
+        request.setReadTimeout(TIMEOUT_MILLIS);
+        request.setFollowRedirects(false);
+        return request.send();
+    }
+
+    private static HedgerowException ended(String url) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                "Your sign-in has ended: use 'hedgerow login %s' again, or 'hedgerow logout'"
+                        .formatted(url));
+    }
+
+    @Override
+    public String toString() {
+        return "SavedLogin[%s]".formatted(url);
+    }
+}

@@ -1,0 +1,112 @@
+"""The sign-in that ``hedgerow login`` and :func:`hedgerow.login` share, in a private file."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+import tempfile
+import threading
+import time
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+import httpx
+
+from .errors import AccessError, UnavailableError
+
+_MARGIN_SECONDS = 20
+_renewal = threading.Lock()
+
+
+def login_file(environment: Mapping[str, str] = os.environ) -> Path:
+    return Path(environment.get("HOME", "."), ".hedgerow", "login.json")
+
+
+def read(file: Path) -> dict[str, Any]:
+    """Empty if nobody has signed in."""
+    try:
+        return dict(json.loads(file.read_text()))
+    except FileNotFoundError:
+        return {}
+
+
+def save(file: Path, login: dict[str, Any]) -> str:
+    """Returns the token. A temporary file has the mode 0600 from its creation on."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.NamedTemporaryFile("w", dir=file.parent, delete=False) as new:
+        json.dump(login, new)
+    Path(new.name).replace(file)
+    return str(login["token"])
+
+
+def current_token(file: Path, url: str) -> str:
+    """A valid token. Another process can have renewed it, so this reads the file."""
+    with _renewal:
+        login = read(file)
+        if login.get("url") == url and login["expires"] - _MARGIN_SECONDS > time.time():
+            return str(login["token"])
+        refresh = login.get("refresh")
+        if login.get("url") != url or not refresh:
+            raise _refused("it has ended", url)
+        tokens = _post(
+            refresh["endpoint"],
+            refresh["clientId"],
+            grant_type="refresh_token",
+            refresh_token=refresh["token"],
+        )
+        return save(file, _login(url, tokens, refresh))
+
+
+def at_provider(url: str, provider: Mapping[str, str]) -> dict[str, Any]:
+    """The device flow of RFC 8628."""
+    client, endpoint = provider["clientId"], provider["tokenEndpoint"]
+    code = _post(provider["deviceEndpoint"], client, scope="openid profile")
+    if "error" in code:
+        raise _refused(code["error"], url)
+    page = code.get("verification_uri_complete", code["verification_uri"])
+    sys.stderr.write(f"Open {page} and confirm the code {code['user_code']}\n")
+    pause, end = code.get("interval", 5), time.monotonic() + code["expires_in"]
+    tokens = {"error": "authorization_pending"}
+    while tokens.get("error") in ("authorization_pending", "slow_down") and time.monotonic() < end:
+        pause += 5 if tokens["error"] == "slow_down" else 0
+        time.sleep(pause)
+        tokens = _post(
+            endpoint,
+            client,
+            grant_type="urn:ietf:params:oauth:grant-type:device_code",
+            device_code=code["device_code"],
+        )
+    return _login(url, tokens, {"endpoint": endpoint, "clientId": client, "token": ""})
+
+
+def _login(url: str, tokens: Mapping[str, Any], earlier: Mapping[str, str]) -> dict[str, Any]:
+    if "access_token" not in tokens:
+        raise _refused(tokens.get("error", "no token"), url)
+    refresh = {**earlier, "token": tokens.get("refresh_token", earlier["token"])}
+    return {
+        "url": url,
+        "token": tokens["access_token"],
+        "expires": int(time.time()) + int(tokens.get("expires_in", 0)),
+        **({"refresh": refresh} if refresh["token"] else {}),
+    }
+
+
+def _post(endpoint: str, client: str, **form: str) -> dict[str, Any]:
+    try:
+        return dict(httpx.post(endpoint, data={"client_id": client, **form}, timeout=10).json())
+    except (httpx.HTTPError, ValueError) as error:
+        raise UnavailableError(
+            f"The identity provider does not answer at {endpoint}",
+            code="unavailable",
+            fix="try again later",
+        ) from error
+
+
+def _refused(reason: str, url: str) -> AccessError:
+    return AccessError(
+        f"The sign-in is not valid: {reason}",
+        code="unauthenticated",
+        fix=f"use 'hedgerow login {url}' again, or 'hedgerow logout'",
+    )

@@ -1,0 +1,95 @@
+package dev.hedgerow.access;
+
+import dev.hedgerow.core.Chore;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Feature;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.egress.AllowedHosts;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The feature of users, policies, identity providers and the audit log. */
+public final class AccessControl implements Feature {
+    private static final Duration FLUSH = Duration.ofMinutes(1);
+
+    private final Core core;
+    private final Settings settings;
+    private final List<Route> routes;
+    private Optional<Chore> chore = Optional.empty();
+
+    /**
+     * @param providerHosts to which the node may connect for sign-ins
+     */
+    public record Settings(
+            AllowedHosts providerHosts, Duration auditRetention, boolean auditsReads) {}
+
+    public AccessControl(Core core, Settings settings) {
+        this.core = core;
+        this.settings = settings;
+        var accounts = new Accounts(core);
+        var providers =
+                new Providers(
+                        core,
+                        new ProviderClient(settings.providerHosts(), core.environment().clock()));
+        new OidcSignIn(core, providers, accounts).serve();
+        new PasswordSignIn(core, accounts).serve();
+        routes =
+                Feature.join(
+                        Stream.of(
+                                new UserRoutes(core, accounts).routes(),
+                                new PolicyRoutes(core).routes(),
+                                providers.routes(),
+                                new AuditRoutes(core).routes()));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return routes;
+    }
+
+    @Override
+    public void start() {
+        chore =
+                Optional.of(
+                        new Chore(
+                                core.engine(),
+                                "audit",
+                                List.of(),
+                                FLUSH,
+                                () -> {
+                                    core.audit().flush();
+                                    return core.leads()
+                                            && core.audit()
+                                                    .trim(
+                                                            core.store()
+                                                                    .expiryTime()
+                                                                    .minus(
+                                                                            settings
+                                                                                    .auditRetention()));
+                                }));
+    }
+
+    public long refusals() {
+        return core.audit().refusals();
+    }
+
+    @Override
+    public void close() {
+        chore.ifPresent(Chore::close);
+        // a member without its cluster would wait for it
+        if (core.cluster().isEmpty()) {
+            try {
+                core.audit().flush();
+            } catch (HedgerowException e) {
+                System.getLogger(AccessControl.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "The counts of the last minute are not in the audit log",
+                                e);
+            }
+        }
+    }
+}

@@ -1,0 +1,230 @@
+package dev.hedgerow.access;
+
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.AccessToken;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.AuditLog;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Users;
+import dev.hedgerow.core.Users.User;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What all ways to sign in share: the creation of users, and their sessions. */
+final class Accounts {
+    static final Subspace SERVICE = new Subspace(20, "service");
+
+    /** Of a session for a password or a browser. */
+    static final Duration SESSION = Duration.ofHours(12);
+
+    private static final int USERS_MAX = 100_000;
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+
+    /** The node's own actors, and the beginnings of its branches. */
+    private static final Set<String> RESERVED =
+            Set.of("admin", "agent", "source", "import", "undo");
+
+    private final Core core;
+    private final Passwords passwords;
+    private final Throttle throttle;
+
+    Accounts(Core core) {
+        this.core = core;
+        this.passwords = new Passwords(core.environment());
+        this.throttle = new Throttle(core.environment().clock());
+    }
+
+    Passwords passwords() {
+        return passwords;
+    }
+
+    Instant now() {
+        return core.environment().clock().instant();
+    }
+
+    static Key password(String user) {
+        return SERVICE.key("password", user);
+    }
+
+    static Key hasPasswords(String tenant) {
+        return SERVICE.key("has-passwords", tenant);
+    }
+
+    static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
+    boolean isFree(Transaction tx, String tenant, String name) {
+        return !RESERVED.contains(name)
+                && !Users.isTaken(tx, tenant, name)
+                && !core.accessTokens().hasActor(tx, tenant, name);
+    }
+
+    User create(Transaction tx, String tenant, String name, Optional<String> issuer) {
+        if (!isName(name)) {
+            throw Call.invalid(
+                    "The name of a user has 1 to 64 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit");
+        }
+        if (!isFree(tx, tenant, name)) {
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "The name '%s' is that of a user, also a deleted one, or of a token: choose another one"
+                            .formatted(name));
+        }
+        Key count = SERVICE.key("users", tenant);
+        if (tx.snapshot().get(count).map(Transaction::counter).orElse(0L) >= USERS_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A tenant has at most %,d users, with the deleted ones".formatted(USERS_MAX));
+        }
+        tx.add(count, 1);
+        var user =
+                new User(
+                        "us_" + new Ids(core.environment()).body(),
+                        name,
+                        issuer,
+                        List.of(),
+                        now(),
+                        Optional.empty(),
+                        false,
+                        Instant.EPOCH);
+        Users.put(tx, tenant, user);
+        return user;
+    }
+
+    /**
+     * Checks a password, and returns its row, which the transaction of its use must compare.
+     *
+     * @throws HedgerowException UNAUTHENTICATED
+     */
+    Tuple verify(String tenant, String name, String password, String address) {
+        Optional<User> user;
+        Optional<Tuple> stored;
+        try (var now = core.store().snapshot()) {
+            user =
+                    isName(name) && isName(tenant)
+                            ? Users.find(now, tenant, name)
+                            : Optional.empty();
+            stored =
+                    user.filter(each -> !each.isDisabled())
+                            .flatMap(each -> now.get(password(each.id())))
+                            .map(Reader.Entry::tuple);
+        }
+        String key = "%.64s/%.64s".formatted(tenant, name);
+        try {
+            throttle.attempt(key, address);
+            if (!passwords.matches(stored, password)) {
+                throw wrong();
+            }
+        } catch (HedgerowException e) {
+            // a name that is no user's can be a password in the wrong field
+            core.audit()
+                    .count(
+                            new AuditLog.Subject(
+                                    user.isPresent() ? tenant : AccessTokens.TENANT,
+                                    user.map(User::id).orElse(""),
+                                    "",
+                                    "",
+                                    address),
+                            "sign in",
+                            "",
+                            AuditLog.Outcome.REFUSED);
+            throw e;
+        }
+        throttle.succeeded(key, address);
+        return stored.orElseThrow();
+    }
+
+    /** The user whose password is still the one that was verified. */
+    static User unchanged(Transaction tx, String tenant, String name, Tuple verified) {
+        return Users.find(tx, tenant, name)
+                .filter(user ->
+                        !user.isDisabled()
+                                && tx.get(password(user.id()))
+                                        .filter(row ->
+                                                Arrays.equals(row.value(), verified.encode()))
+                                        .isPresent())
+                .orElseThrow(Accounts::wrong);
+    }
+
+    private static HedgerowException wrong() {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                "The user name or the password is wrong. An access token begins with hg_");
+    }
+
+    /**
+     * What a session is for.
+     *
+     * @param client of the provider; empty for a browser or a password
+     * @param agent its right, if the session is for MCP
+     */
+    record Purpose(
+            String client, Optional<AccessLevel> agent, List<String> groups, Instant expires) {}
+
+    AccessTokens.Session begin(
+            Transaction tx, String tenant, User user, String secret, Purpose purpose) {
+        boolean isAgent = purpose.agent().isPresent();
+        // each change of the row costs all cells a read
+        if (!isAgent
+                && (!user.groups().equals(purpose.groups())
+                        || user.signedIn()
+                                .filter(last -> last.plus(Duration.ofDays(1)).isAfter(now()))
+                                .isEmpty())) {
+            Users.put(tx, tenant, user.signedIn(now(), purpose.groups()));
+        }
+        var scope =
+                new AccessToken.Scope(
+                        Optional.empty(),
+                        List.of(),
+                        Optional.of("agent/%s/".formatted(user.name())).filter(_ -> isAgent),
+                        Optional.empty());
+        var owner =
+                new AccessToken.Owner(
+                        isAgent ? Principal.Kind.AGENT : Principal.Kind.PERSON,
+                        user.id(),
+                        user.name(),
+                        purpose.groups());
+        AccessTokens tokens = core.accessTokens();
+        tokens.putSession(
+                tx,
+                secret,
+                user.id(),
+                new AccessToken(
+                        tokens.newId(),
+                        isAgent ? purpose.client() : "",
+                        tenant,
+                        purpose.agent().orElse(AccessLevel.ADMINISTER),
+                        scope,
+                        user.name(),
+                        now(),
+                        Optional.of(purpose.expires()),
+                        purpose.client().isEmpty() ? user.id() : user.id() + "/" + purpose.client(),
+                        Optional.of(owner)));
+        return new AccessTokens.Session(secret, purpose.expires());
+    }
+
+    void countSignIn(String tenant, User user, String client, String address) {
+        core.audit()
+                .count(
+                        new AuditLog.Subject(tenant, user.id(), client, "", address),
+                        "sign in",
+                        "",
+                        AuditLog.Outcome.DONE);
+    }
+}

@@ -1,0 +1,374 @@
+package dev.hedgerow.access;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
+import com.nimbusds.jose.proc.JWSKeySelector;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
+import dev.hedgerow.access.Providers.Provider;
+import dev.hedgerow.api.SignIn;
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.AuditLog;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
+import dev.hedgerow.core.SignIns;
+import dev.hedgerow.core.Users;
+import dev.hedgerow.core.Users.User;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.io.IOException;
+import java.net.URI;
+import java.text.ParseException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Hedgerow as an OAuth resource server (RFC 9068), and as the OpenID Connect client of its console.
+ * A user is an issuer and a subject.
+ */
+record OidcSignIn(Core core, Providers providers, Accounts accounts) {
+    /** Only asymmetric ones: with HMAC, the public key would be the secret. */
+    private static final Set<JWSAlgorithm> ALGORITHMS =
+            Stream.of(JWSAlgorithm.Family.RSA, JWSAlgorithm.Family.EC)
+                    .flatMap(Set::stream)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    private static final int JWT_MAX = 32 << 10;
+    private static final int GROUPS_MAX = 500;
+    private static final int NAME_MAX = 60;
+    private static final int NAMESAKES_MAX = 100;
+
+    void serve() {
+        CellLink link = core.locator().link();
+        link.serve(AccessTokens.VERIFY, this::verify);
+        link.serve(SignIns.BEGIN, this::begin);
+        link.serve(SignIns.END, this::end);
+        link.serve(
+                SignIns.OPTIONS,
+                tenant ->
+                        core.store()
+                                .transact(tx ->
+                                        new SignIn.Options(
+                                                tx.get(
+                                                                Accounts.hasPasswords(
+                                                                        "%.100s".formatted(tenant)))
+                                                        .isPresent(),
+                                                Providers.find(tx, tenant)
+                                                        .map(each ->
+                                                                new SignIn.Client(
+                                                                        each.issuer(),
+                                                                        each.settings().clientId(),
+                                                                        each.settings().publicUrl(),
+                                                                        each.token().toString(),
+                                                                        each.device())))));
+    }
+
+    private static HedgerowException invalid(String reason) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED, "The JWT is not valid here: %.300s".formatted(reason));
+    }
+
+    private JWSKeySelector<SecurityContext> keys(Provider provider) {
+        return new JWSVerificationKeySelector<>(ALGORITHMS, providers.keys(provider));
+    }
+
+    private boolean verify(AccessTokens.Jwt given) {
+        try {
+            SignedJWT jwt = SignedJWT.parse(given.text().length() > JWT_MAX ? "" : given.text());
+            String issuer = Objects.toString(jwt.getJWTClaimsSet().getIssuer(), "");
+            Provider provider =
+                    core.store()
+                            .transact(tx -> Providers.byIssuer(tx, issuer))
+                            .orElseThrow(() -> invalid("no tenant has its issuer"));
+            JWTClaimsSet claims = claims(provider, jwt);
+            String client =
+                    Objects.toString(
+                                    claims.getClaim("azp"),
+                                    Objects.toString(claims.getClaim("client_id"), "client"))
+                            .replaceAll("[^!-~]", "_");
+            var purpose =
+                    new Accounts.Purpose(
+                            "%.100s".formatted(client),
+                            claims.getAudience().contains(provider.audienceOfMcp())
+                                    ? Optional.of(scope(claims))
+                                    : Optional.empty(),
+                            groups(provider, claims),
+                            claims.getExpirationTime().toInstant());
+            var _ = session(provider, claims, given.text(), purpose, given.address());
+            return true;
+        } catch (ParseException _) {
+            throw invalid("it is not signed, or malformed");
+        }
+    }
+
+    private JWTClaimsSet claims(Provider provider, SignedJWT jwt) throws ParseException {
+        var processor = new DefaultJWTProcessor<SecurityContext>();
+        processor.setJWSKeySelector(keys(provider));
+        processor.setJWSTypeVerifier(
+                new DefaultJOSEObjectTypeVerifier<>(
+                        JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
+        // these sets are asked for null
+        var audiences =
+                new HashSet<>(
+                        List.of(
+                                provider.settings().audience().orElseThrow(),
+                                provider.audienceOfMcp()));
+        processor.setJWTClaimsSetVerifier(
+                new DefaultJWTClaimsVerifier<>(
+                        audiences,
+                        new JWTClaimsSet.Builder().issuer(provider.issuer()).build(),
+                        new HashSet<>(List.of("sub", "exp", "iat")),
+                        new HashSet<>(List.of("at_hash"))));
+        JWTClaimsSet claims = jwt.getJWTClaimsSet();
+        if (claims.getExpirationTime() != null
+                && !claims.getExpirationTime().toInstant().isAfter(accounts.now())) {
+            throw AccessTokens.expired(
+                    "The JWT has expired; get another one from the identity provider", true);
+        }
+        if ("ID".equals(claims.getClaim("typ"))
+                || claims.getSubject() == null
+                || claims.getExpirationTime() == null
+                || claims.getIssueTime() == null) {
+            throw invalid("it is an ID token, or lacks one of sub, exp and iat");
+        }
+        try {
+            return processor.process(jwt, null);
+        } catch (KeySourceException e) {
+            throw ProviderClient.unavailable(provider.issuer(), e);
+        } catch (BadJOSEException | JOSEException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static AccessLevel scope(JWTClaimsSet claims) {
+        Object given =
+                Optional.ofNullable(claims.getClaim("scope"))
+                        .orElseGet(() -> claims.getClaim("scp"));
+        List<?> scopes =
+                given instanceof List<?> list
+                        ? list
+                        : List.of(String.valueOf(given).split(" ", -1));
+        if (Collections.disjoint(scopes, SignIns.SCOPES)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN, "The JWT has none of the scopes " + SignIns.SCOPES);
+        }
+        return scopes.contains(SignIns.SCOPES.getLast()) ? AccessLevel.WRITE : AccessLevel.READ;
+    }
+
+    private static List<String> groups(Provider provider, JWTClaimsSet claims) {
+        Object given = claims.getClaim(provider.settings().groupsClaim().orElseThrow());
+        List<String> groups =
+                (given instanceof List<?> list ? list.stream() : Stream.ofNullable(given))
+                        .map(String::valueOf)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        if (groups.size() > GROUPS_MAX) {
+            throw invalid("it names more than %d groups".formatted(GROUPS_MAX));
+        }
+        return groups;
+    }
+
+    private AccessTokens.Session session(
+            Provider provider,
+            JWTClaimsSet claims,
+            String secret,
+            Accounts.Purpose purpose,
+            String address) {
+        User user =
+                core.store()
+                        .transact(tx -> {
+                            User found = user(tx, provider, claims, address);
+                            if (found.isDisabled()
+                                    || claims.getIssueTime()
+                                            .toInstant()
+                                            .isBefore(found.notBefore())) {
+                                throw HedgerowException.of(
+                                        Failure.UNAUTHENTICATED,
+                                        "The user %s is disabled, or has been since the provider issued this JWT"
+                                                .formatted(found.name()));
+                            }
+                            // a client's first requests arrive together
+                            if (!core.accessTokens().exists(tx, secret)) {
+                                var _ =
+                                        accounts.begin(
+                                                tx, provider.tenant(), found, secret, purpose);
+                            }
+                            return found;
+                        });
+        accounts.countSignIn(provider.tenant(), user, purpose.client(), address);
+        return new AccessTokens.Session(secret, purpose.expires());
+    }
+
+    /** The first sign-in creates the user. Its name then stays, whatever the provider calls it. */
+    private User user(Transaction tx, Provider provider, JWTClaimsSet claims, String address) {
+        String tenant = provider.tenant();
+        Key subject =
+                Accounts.SERVICE.key(
+                        "subject",
+                        tenant,
+                        Digests.sha256(provider.issuer() + " " + claims.getSubject()));
+        Optional<User> known =
+                tx.get(subject)
+                        .flatMap(row -> Users.name(tx, row.tuple().string(0)))
+                        .flatMap(name -> Users.find(tx, tenant, name));
+        if (known.isPresent()) {
+            return known.get();
+        }
+        String claim = provider.settings().nameClaim().orElseThrow();
+        String wanted =
+                Objects.toString(claims.getClaim(claim), "")
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9._-]", "-")
+                        .replaceAll("^[._-]+|(?<=\\.)\\.", "");
+        if (wanted.isEmpty()) {
+            throw invalid("a first sign-in needs a name in the claim " + claim);
+        }
+        String base = wanted.substring(0, Math.min(wanted.length(), NAME_MAX));
+        String name =
+                IntStream.rangeClosed(1, NAMESAKES_MAX)
+                        .mapToObj(i -> i == 1 ? base : base + "-" + i)
+                        .filter(each -> accounts.isFree(tx, tenant, each))
+                        .findFirst()
+                        .orElse(base);
+        User user = accounts.create(tx, tenant, name, Optional.of(provider.issuer()));
+        tx.put(subject, Tuple.of(user.id()));
+        var _ =
+                core.audit()
+                        .put(
+                                tx,
+                                new AuditLog.Event(
+                                        new AuditLog.Subject(tenant, user.id(), "", "", address),
+                                        "create a user",
+                                        "",
+                                        user.id(),
+                                        AuditLog.Outcome.DONE,
+                                        provider.issuer()),
+                                1);
+        return user;
+    }
+
+    /**
+     * The authorization code flow with PKCE. No node remembers it: the browser keeps its secrets.
+     */
+    private SignIns.Flow begin(String tenant) {
+        Provider provider = providers.require(tenant);
+        var state = new State();
+        var nonce = new Nonce();
+        var verifier = new CodeVerifier();
+        URI url =
+                new AuthenticationRequest.Builder(
+                                ResponseType.CODE,
+                                new Scope("openid", "profile"),
+                                new ClientID(provider.settings().clientId()),
+                                provider.callback())
+                        .endpointURI(provider.authorization())
+                        .state(state)
+                        .nonce(nonce)
+                        .codeChallenge(verifier, CodeChallengeMethod.S256)
+                        .build()
+                        .toURI();
+        return new SignIns.Flow(
+                url.toString(),
+                String.join(":", tenant, state.getValue(), nonce.getValue(), verifier.getValue()));
+    }
+
+    private AccessTokens.Session end(SignIns.Callback callback) {
+        if (!callback.secrets().matches("[-\\w.]{1,64}(:[-\\w]{43}){3}")) {
+            throw failed("this browser has not begun it in the last ten minutes");
+        }
+        String[] secrets = callback.secrets().split(":", -1);
+        Provider provider = providers.require(secrets[0]);
+        var client = new ClientID(provider.settings().clientId());
+        var issuer = new Issuer(provider.issuer());
+        try {
+            AuthorizationResponse response =
+                    AuthorizationResponse.parse(provider.callback().resolve(callback.target()));
+            if (!new State(secrets[1]).equals(response.getState())
+                    || (response.getIssuer() != null && !response.getIssuer().equals(issuer))) {
+                throw failed("the answer belongs to another sign-in");
+            }
+            if (!response.indicatesSuccess()
+                    || response.toSuccessResponse().getAuthorizationCode() == null) {
+                throw failed("the provider has refused it");
+            }
+            var grant =
+                    new AuthorizationCodeGrant(
+                            response.toSuccessResponse().getAuthorizationCode(),
+                            provider.callback(),
+                            new CodeVerifier(secrets[3]));
+            TokenResponse tokens =
+                    OIDCTokenResponseParser.parse(
+                            new TokenRequest.Builder(provider.token(), client, grant)
+                                    .build()
+                                    .toHTTPRequest()
+                                    .send(providers.client()));
+            if (!(tokens instanceof OIDCTokenResponse success)
+                    || success.getOIDCTokens().getIDToken() == null) {
+                throw failed("the provider has not accepted its code");
+            }
+            JWTClaimsSet claims =
+                    new IDTokenValidator(issuer, client, keys(provider), null)
+                            .validate(success.getOIDCTokens().getIDToken(), new Nonce(secrets[2]))
+                            .toJWTClaimsSet();
+            return session(
+                    provider,
+                    claims,
+                    core.accessTokens().newSecret(),
+                    new Accounts.Purpose(
+                            "",
+                            Optional.empty(),
+                            groups(provider, claims),
+                            accounts.now().plus(Accounts.SESSION)),
+                    callback.address());
+        } catch (IOException | KeySourceException e) {
+            throw ProviderClient.unavailable(provider.issuer(), e);
+        } catch (com.nimbusds.oauth2.sdk.ParseException | BadJOSEException | JOSEException _) {
+            throw failed("the answer of the provider is not valid");
+        }
+    }
+
+    private static HedgerowException failed(String reason) {
+        return HedgerowException.of(
+                Failure.UNAUTHENTICATED,
+                "The sign-in has failed, because %s. Open the console, and try again"
+                        .formatted(reason));
+    }
+}

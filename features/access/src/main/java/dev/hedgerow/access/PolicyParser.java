@@ -1,0 +1,274 @@
+package dev.hedgerow.access;
+
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Grant;
+import dev.hedgerow.core.Policy;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Violation;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+
+/** Reads a policy from YAML 1.2, and reports each problem with its line. */
+final class PolicyParser {
+    private static final int BYTES_MAX = 400_000;
+    private static final int RULES_MAX = 1_000;
+    private static final int PATTERNS_MAX = 100;
+    private static final int PROBLEMS_MAX = 20;
+    private static final Pattern WORD = Pattern.compile("[\\w.-]{1,64}");
+    private static final Pattern NAMES = Pattern.compile("[\\w./*-]{1,100}");
+
+    private final Predicate<String> isUser;
+    private final List<Violation> problems = new ArrayList<>();
+    private final Map<String, List<String>> groups = new TreeMap<>();
+    private final Set<String> ids = new HashSet<>();
+
+    private PolicyParser(Predicate<String> isUser) {
+        this.isUser = isUser;
+    }
+
+    /**
+     * @param isUser whether a user has a name. So nobody gains a right by signing in under one.
+     * @throws HedgerowException INVALID_REQUEST with the problems
+     */
+    static Policy parse(String text, Predicate<String> isUser) {
+        if (text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
+            throw Call.invalid(
+                    "A policy has at most %,d bytes: use the groups of an identity provider"
+                            .formatted(BYTES_MAX));
+        }
+        var parser = new PolicyParser(isUser);
+        List<Policy.Rule> rules = List.of();
+        try {
+            rules =
+                    new Compose(LoadSettings.builder().setMaxAliasesForCollections(0).build())
+                            .composeString(text)
+                            .map(parser::policy)
+                            .orElse(rules);
+        } catch (MarkedYamlEngineException e) {
+            parser.report(e.getProblemMark(), e.getProblem());
+        } catch (YamlEngineException | StackOverflowError _) {
+            parser.report(
+                    Optional.empty(),
+                    "the text has an alias, a control character, or too many levels");
+        }
+        if (!parser.problems.isEmpty()) {
+            throw HedgerowException.refused(
+                    Failure.INVALID_REQUEST,
+                    "The policy is wrong, and the old one stays: " + parser.problems.getFirst(),
+                    parser.problems);
+        }
+        return new Policy(parser.groups, rules);
+    }
+
+    private void report(Optional<Mark> at, String problem) {
+        if (problems.size() < PROBLEMS_MAX) {
+            problems.add(
+                    new Violation(
+                            "line " + at.map(mark -> mark.getLine() + 1).orElse(1),
+                            "%.300s".formatted(problem)));
+        }
+    }
+
+    private boolean expect(boolean holds, Node at, String otherwise) {
+        if (!holds) {
+            report(at.getStartMark(), otherwise);
+        }
+        return holds;
+    }
+
+    private List<Policy.Rule> policy(Node root) {
+        Map<String, Node> fields = fields(root, List.of("groups", "rules"));
+        Optional.ofNullable(fields.get("groups"))
+                .ifPresent(all ->
+                        fields(all, List.of())
+                                .forEach((name, members) -> {
+                                    expect(
+                                            WORD.matcher(name).matches(),
+                                            members,
+                                            "the name of a group has 1 to 64 letters, digits, '.', '_' and '-'");
+                                    groups.put(
+                                            name,
+                                            elements(members).stream()
+                                                    .map(this::user)
+                                                    .distinct()
+                                                    .toList());
+                                }));
+        List<Node> rules =
+                Optional.ofNullable(fields.get("rules")).map(this::elements).orElse(List.of());
+        return expect(rules.size() <= RULES_MAX, root, "a policy has at most 1,000 rules")
+                ? rules.stream().flatMap(each -> rule(each).stream()).toList()
+                : List.of();
+    }
+
+    private Optional<Policy.Rule> rule(Node node) {
+        Map<String, Node> fields =
+                fields(
+                        node,
+                        List.of("id", "user", "group", "graphs", "branches", "actions", "queries"));
+        if (!expect(
+                fields.keySet().containsAll(List.of("id", "graphs", "actions"))
+                        && fields.containsKey("user") != fields.containsKey("group"),
+                node,
+                "a rule needs an id, graphs, actions, and either a user or a group")) {
+            return Optional.empty();
+        }
+        Function<String, Node> field = name -> fields.getOrDefault(name, node);
+        String id = text(field.apply("id"));
+        expect(
+                WORD.matcher(id).matches() && ids.add(id),
+                field.apply("id"),
+                "an id has 1 to 64 letters, digits, '.', '_' and '-', and no other rule has it");
+        String group = fields.containsKey("group") ? text(field.apply("group")) : "";
+        expect(
+                !fields.containsKey("group")
+                        || groups.containsKey(group)
+                        || (group.startsWith(Policy.OF_PROVIDER)
+                                && !group.equals(Policy.OF_PROVIDER)),
+                field.apply("group"),
+                "there is no group '%s': add it to groups, or write oidc:NAME".formatted(group));
+        Set<Privilege> actions =
+                some(field.apply("actions")).stream()
+                        .flatMap(each -> action(each).stream())
+                        .collect(Collectors.toSet());
+        expect(
+                actions.contains(Privilege.RUN) == fields.containsKey("queries"),
+                node,
+                "the action run and the field queries need each other");
+        expect(
+                !actions.contains(Privilege.RUN)
+                        || Set.of(Privilege.RUN, Privilege.WRITE).containsAll(actions),
+                field.apply("actions"),
+                "beside run, a rule can have only write, which allows its mutations");
+        expect(
+                !fields.containsKey("branches")
+                        || !Set.of(Privilege.RUN, Privilege.READ, Privilege.CREATE)
+                                .containsAll(actions),
+                field.apply("branches"),
+                "branches restrict only changes of branches, and this rule allows none");
+        return Optional.of(
+                new Policy.Rule(
+                        fields.containsKey("user") ? user(field.apply("user")) : "",
+                        group,
+                        new Grant(
+                                id,
+                                actions,
+                                Set.of(),
+                                patterns(field.apply("graphs")),
+                                fields.containsKey("branches")
+                                        ? patterns(field.apply("branches"))
+                                        : Grant.ALL,
+                                fields.containsKey("queries")
+                                        ? some(field.apply("queries")).stream()
+                                                .map(this::text)
+                                                .collect(Collectors.toSet())
+                                        : Set.of())));
+    }
+
+    static Optional<Privilege> action(String word) {
+        return Stream.of(Privilege.values())
+                .filter(each -> ResponseFormats.word(each).equals(word))
+                .findAny();
+    }
+
+    static String noAction(String word) {
+        return "'%.40s' is no action: expected run, read, write, schema, release, approve, create or administer"
+                .formatted(word);
+    }
+
+    private Optional<Privilege> action(Node node) {
+        Optional<Privilege> found = action(text(node));
+        expect(found.isPresent(), node, noAction(text(node)));
+        return found;
+    }
+
+    private String user(Node node) {
+        String name = text(node);
+        expect(
+                Accounts.isName(name) && isUser.test(name),
+                node,
+                "there is no user '%s': create it, or let it sign in first".formatted(name));
+        return name;
+    }
+
+    private List<String> patterns(Node list) {
+        return some(list).stream()
+                .filter(each ->
+                        expect(
+                                NAMES.matcher(text(each).replace(Policy.USER, "u")).matches(),
+                                each,
+                                "a pattern has 1 to 100 characters of a name, * and {user}"))
+                .map(this::text)
+                .toList();
+    }
+
+    private List<Node> some(Node node) {
+        List<Node> all = elements(node);
+        expect(
+                !(node instanceof SequenceNode) || (!all.isEmpty() && all.size() <= PATTERNS_MAX),
+                node,
+                "expected 1 to 100 elements");
+        return all;
+    }
+
+    private List<Node> elements(Node node) {
+        return expect(node instanceof SequenceNode, node, "expected a list, such as [a, b]")
+                ? ((SequenceNode) node).getValue()
+                : List.of();
+    }
+
+    private String text(Node node) {
+        return expect(
+                        node instanceof ScalarNode,
+                        node,
+                        "expected a string; write one with * or { in quotes")
+                ? ((ScalarNode) node).getValue()
+                : "";
+    }
+
+    /**
+     * @param known empty for any
+     */
+    private Map<String, Node> fields(Node node, List<String> known) {
+        var fields = new LinkedHashMap<String, Node>();
+        if (expect(node instanceof MappingNode, node, "expected fields, such as NAME: VALUE")) {
+            for (NodeTuple each : ((MappingNode) node).getValue()) {
+                String name = text(each.getKeyNode());
+                expect(
+                        known.isEmpty() || known.contains(name),
+                        each.getKeyNode(),
+                        "there is no field '%s' here, only %s"
+                                .formatted(name, String.join(", ", known)));
+                expect(
+                        fields.put(name, each.getValueNode()) == null,
+                        each.getKeyNode(),
+                        "'%s' is given twice".formatted(name));
+            }
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,260 @@
+package dev.hedgerow.access;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import dev.hedgerow.api.SignIn;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.SignIns;
+import dev.hedgerow.core.TokenUseCases;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Tuple;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The identity providers of the tenants, with their keys. An issuer belongs to one tenant. */
+final class Providers {
+    private static final String MANAGE = "change the identity provider";
+    private static final Duration KEYS_VALID = Duration.ofMinutes(10);
+    private static final Duration KEYS_WAIT = Duration.ofSeconds(4);
+
+    /** JWTs with invented key ids cause at most two requests in this time. */
+    private static final Duration KEYS_PAUSE = Duration.ofSeconds(5);
+
+    private static final int CACHED_MAX = 1_000;
+    private static final int TEXT_MAX = 500;
+
+    private final Core core;
+    private final ProviderClient client;
+    private final Cache<URI, JWKSource<SecurityContext>> keys =
+            Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
+
+    /**
+     * A provider with the endpoints of its discovery document.
+     *
+     * @param settings with all defaults filled in
+     */
+    record Provider(
+            String tenant,
+            SignIn.Provider settings,
+            URI authorization,
+            URI token,
+            URI keys,
+            Optional<String> device) {
+        String issuer() {
+            return settings.issuer();
+        }
+
+        String audienceOfMcp() {
+            return settings.publicUrl() + "/mcp";
+        }
+
+        URI callback() {
+            return URI.create(settings.publicUrl() + SignIns.CALLBACK);
+        }
+    }
+
+    Providers(Core core, ProviderClient client) {
+        this.core = core;
+        this.client = client;
+    }
+
+    ProviderClient client() {
+        return client;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(
+                                UserEndpoints.SHOW_OIDC,
+                                (call, request) -> require(call, request.tenant()).settings())
+                        .needs(Privilege.ADMINISTER, MANAGE),
+                Route.of(UserEndpoints.SET_OIDC, this::set)
+                        .needs(Privilege.ADMINISTER, MANAGE)
+                        .auditedByItself(),
+                Route.of(
+                                UserEndpoints.DELETE_OIDC,
+                                (call, request) -> delete(call, request.tenant()))
+                        .needs(Privilege.ADMINISTER, MANAGE)
+                        .auditedByItself());
+    }
+
+    private static Key key(String tenant) {
+        return Accounts.SERVICE.key("oidc", "%.100s".formatted(tenant));
+    }
+
+    private static Key ofIssuer(String issuer) {
+        return Accounts.SERVICE.key("oidc-issuer", Digests.sha256(issuer));
+    }
+
+    static Optional<Provider> find(Reader reader, String tenant) {
+        return reader.get(key(tenant))
+                .map(row -> JsonMapper.shared().readValue(row.value(), Provider.class));
+    }
+
+    static Optional<Provider> byIssuer(Reader reader, String issuer) {
+        return reader.get(ofIssuer(issuer)).flatMap(row -> find(reader, row.tuple().string(0)));
+    }
+
+    Provider require(String tenant) {
+        return core.store()
+                .transact(tx -> find(tx, tenant))
+                .orElseThrow(() ->
+                        HedgerowException.of(
+                                Failure.NOT_FOUND,
+                                "The tenant '%.100s' has no identity provider; its operator can set one with 'hedgerow oidc set'"
+                                        .formatted(tenant)));
+    }
+
+    private Provider require(Call call, String tenant) {
+        core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, MANAGE);
+        return require(tenant);
+    }
+
+    JWKSource<SecurityContext> keys(Provider provider) {
+        return keys.get(
+                provider.keys(),
+                url -> {
+                    try {
+                        return JWKSourceBuilder.create(url.toURL(), client)
+                                .refreshAheadCache(false)
+                                .cache(KEYS_VALID.toMillis(), KEYS_WAIT.toMillis())
+                                .rateLimited(KEYS_PAUSE.toMillis())
+                                .build();
+                    } catch (MalformedURLException e) {
+                        throw ProviderClient.unavailable(provider.issuer(), e);
+                    }
+                });
+    }
+
+    private SignIn.Provider set(Call call, UserEndpoints.SetOidcRequest request) {
+        Principal principal = call.principal();
+        core.authorizer().checkOperator(principal, Privilege.ADMINISTER, MANAGE);
+        Provider provider = discover(request.tenant(), completed(request.body()));
+        var _ =
+                core.once()
+                        .execute(
+                                principal,
+                                call.key(),
+                                "oidc " + request,
+                                tx -> {
+                                    TokenUseCases.requireTenant(tx, provider.tenant());
+                                    find(tx, provider.tenant())
+                                            .ifPresent(old -> tx.delete(ofIssuer(old.issuer())));
+                                    if (byIssuer(tx, provider.issuer()).isPresent()) {
+                                        throw HedgerowException.of(
+                                                Failure.ALREADY_EXISTS,
+                                                "Another tenant has the issuer %s: give each a realm of its own"
+                                                        .formatted(provider.issuer()));
+                                    }
+                                    tx.put(
+                                            key(provider.tenant()),
+                                            JsonMapper.shared().writeValueAsBytes(provider));
+                                    tx.put(
+                                            ofIssuer(provider.issuer()),
+                                            Tuple.of(provider.tenant()));
+                                    core.audit()
+                                            .record(
+                                                    tx,
+                                                    principal,
+                                                    MANAGE,
+                                                    "",
+                                                    provider.tenant(),
+                                                    provider.issuer());
+                                    return "";
+                                });
+        keys.invalidate(provider.keys());
+        return provider.settings();
+    }
+
+    private static SignIn.Provider completed(SignIn.Provider given) {
+        String url = given.publicUrl().replaceFirst("/$", "");
+        if (given.toString().length() > 4 * TEXT_MAX
+                || given.clientId().isBlank()
+                || !given.issuer().matches("https?://[-\\w.:/%\\[\\]]+")
+                || !url.matches("https://[-\\w.:]+|http://(localhost|127\\.0\\.0\\.1)(:[0-9]+)?")) {
+            throw Call.invalid(
+                    "A provider needs an issuer's URL, a client id, and a public URL without a path, in https unless it is on this machine");
+        }
+        String audience = given.audience().orElse(url);
+        if (List.of(given.clientId(), url + "/mcp", "").contains(audience)) {
+            throw Call.invalid(
+                    "The audience must differ from that of MCP, and from the client id, which ID tokens have");
+        }
+        return new SignIn.Provider(
+                given.issuer(),
+                given.clientId(),
+                url,
+                Optional.of(audience),
+                given.nameClaim().or(() -> Optional.of("preferred_username")),
+                given.groupsClaim().or(() -> Optional.of("groups")));
+    }
+
+    private Provider discover(String tenant, SignIn.Provider settings) {
+        try {
+            var issuer = new Issuer(settings.issuer());
+            var found =
+                    OIDCProviderMetadata.parse(
+                            client.retrieveResource(OIDCProviderMetadata.resolveURL(issuer))
+                                    .getContent());
+            if (!found.getIssuer().equals(issuer)
+                    || found.getAuthorizationEndpointURI() == null
+                    || found.getTokenEndpointURI() == null) {
+                throw Call.invalid(
+                        "The provider calls itself %.200s, or lacks the authorization code flow"
+                                .formatted(found.getIssuer()));
+            }
+            // its keys can be on another host, which must be allowed too
+            var _ = client.retrieveResource(found.getJWKSetURI().toURL());
+            return new Provider(
+                    tenant,
+                    settings,
+                    found.getAuthorizationEndpointURI(),
+                    found.getTokenEndpointURI(),
+                    found.getJWKSetURI(),
+                    Optional.ofNullable(found.getDeviceAuthorizationEndpointURI())
+                            .map(URI::toString));
+        } catch (IOException | GeneralException e) {
+            throw Call.invalid(
+                    "The discovery document of %s cannot be read: %.200s"
+                            .formatted(settings.issuer(), e.getMessage()));
+        }
+    }
+
+    private SignIn.Provider delete(Call call, String tenant) {
+        Provider old = require(call, tenant);
+        return core.store()
+                .transact(tx -> {
+                    find(tx, tenant).ifPresent(present -> tx.delete(ofIssuer(present.issuer())));
+                    tx.delete(key(tenant));
+                    core.audit()
+                            .record(
+                                    tx,
+                                    call.principal(),
+                                    "remove the identity provider",
+                                    "",
+                                    tenant,
+                                    old.issuer());
+                    return old.settings();
+                });
+    }
+}

@@ -1,0 +1,89 @@
+package dev.hedgerow.access;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Exponential back-off for guessed passwords. An attempt counts before it is checked, so that
+ * parallel ones gain nothing.
+ */
+final class Throttle {
+    private static final int KEYS_MAX = 100_000;
+    private static final Duration FORGOTTEN = Duration.ofHours(1);
+
+    private final Clock clock;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Cache<String, State> states =
+            Caffeine.newBuilder().maximumSize(KEYS_MAX).executor(Runnable::run).build();
+
+    private record State(int failures, Instant next) {}
+
+    private record Limit(String key, int free, Duration longest) {}
+
+    Throttle(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Strangers can only slow a user down, and the clients behind one proxy each other. */
+    private static List<Limit> limits(String user, String address) {
+        return List.of(
+                new Limit(address + " " + user, 5, Duration.ofMinutes(15)),
+                new Limit(" " + user, 20, Duration.ofSeconds(30)),
+                new Limit(address, 20, Duration.ofSeconds(2)));
+    }
+
+    /**
+     * @throws HedgerowException UNAUTHENTICATED if it is too early
+     */
+    void attempt(String user, String address) {
+        Instant now = clock.instant();
+        lock.lock();
+        try {
+            var next = new HashMap<String, State>();
+            for (Limit limit : limits(user, address)) {
+                State state =
+                        Optional.ofNullable(states.getIfPresent(limit.key()))
+                                .filter(old -> old.next().plus(FORGOTTEN).isAfter(now))
+                                .orElse(new State(0, now));
+                if (state.next().isAfter(now)) {
+                    throw HedgerowException.of(
+                            Failure.UNAUTHENTICATED,
+                            "Too many passwords were wrong; try again in %d s"
+                                    .formatted(
+                                            Duration.between(now, state.next()).toSeconds() + 1));
+                }
+                int excess = state.failures() + 1 - limit.free();
+                next.put(
+                        limit.key(),
+                        new State(
+                                state.failures() + 1,
+                                now.plusSeconds(
+                                        excess < 0
+                                                ? 0
+                                                : Math.min(
+                                                        1L << Math.min(excess, 30),
+                                                        limit.longest().toSeconds()))));
+            }
+            states.putAll(next);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** One right password does not excuse the guesses of its address for other users. */
+    void succeeded(String user, String address) {
+        states.invalidateAll(List.of(address + " " + user, " " + user));
+        states.asMap()
+                .computeIfPresent(
+                        address, (_, old) -> new State(old.failures() - 1, clock.instant()));
+    }
+}

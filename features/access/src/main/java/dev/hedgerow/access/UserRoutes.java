@@ -1,0 +1,254 @@
+package dev.hedgerow.access;
+
+import dev.hedgerow.api.PageRequest;
+import dev.hedgerow.api.User.Changed;
+import dev.hedgerow.api.User.Page;
+import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.SignIns;
+import dev.hedgerow.core.Users;
+import dev.hedgerow.core.Users.User;
+import dev.hedgerow.cypher.SchemaRule.Command.ChangeUser;
+import dev.hedgerow.cypher.SchemaRule.Command.ChangeUser.Verb;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.List;
+import java.util.Optional;
+
+/** Creates, changes and lists users, for REST and for the commands of Cypher. */
+final class UserRoutes {
+    private static final String MANAGE = "manage users";
+
+    private final Core core;
+    private final Accounts accounts;
+
+    UserRoutes(Core core, Accounts accounts) {
+        this.core = core;
+        this.accounts = accounts;
+        CellLink link = core.locator().link();
+        link.serve(
+                SignIns.CHANGE_USER,
+                request -> {
+                    boolean hasChanged =
+                            change(request.principal(), request.command(), Optional.empty());
+                    var _ = core.accessTokens().confirmRevocations();
+                    return hasChanged;
+                });
+        link.serve(
+                SignIns.LIST_USERS,
+                request ->
+                        list(
+                                request.principal(),
+                                new PageRequest(PageRequest.LIMIT_MAX, request.after())));
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(UserEndpoints.LIST_USERS, (call, page) -> list(call.principal(), page))
+                        .needs(Privilege.ADMINISTER, MANAGE),
+                Route.of(
+                                UserEndpoints.CREATE_USER,
+                                (call, body) ->
+                                        answer(
+                                                call,
+                                                Verb.CREATE,
+                                                body.name(),
+                                                List.of(body.password()),
+                                                Optional.empty()))
+                        .needs(Privilege.ADMINISTER, MANAGE)
+                        .auditedByItself(),
+                Route.of(
+                                UserEndpoints.CHANGE_USER,
+                                (call, request) ->
+                                        answer(
+                                                call,
+                                                Verb.ALTER,
+                                                request.user(),
+                                                request.body().password().stream().toList(),
+                                                request.body().disabled()))
+                        .needs(Privilege.ADMINISTER, MANAGE)
+                        .auditedByItself(),
+                Route.of(
+                                UserEndpoints.DELETE_USER,
+                                (call, request) ->
+                                        answer(
+                                                call,
+                                                Verb.DROP,
+                                                request.user(),
+                                                List.of(),
+                                                Optional.empty()))
+                        .needs(Privilege.ADMINISTER, MANAGE)
+                        .auditedByItself(),
+                Route.of(
+                                UserEndpoints.CHANGE_PASSWORD,
+                                (call, body) ->
+                                        answer(
+                                                call,
+                                                Verb.ALTER_OWN,
+                                                call.principal().actor(),
+                                                List.of(body.current(), body.password()),
+                                                Optional.empty()))
+                        .admittingLimitedTokens());
+    }
+
+    private Changed answer(
+            Call call, Verb verb, String name, List<String> passwords, Optional<Boolean> disabled) {
+        var _ =
+                change(
+                        call.principal(),
+                        new ChangeUser(verb, name, false, passwords, disabled),
+                        call.key());
+        return new Changed(
+                name,
+                Optional.of(core.accessTokens().confirmRevocations())
+                        .filter(nodes -> !nodes.isEmpty()));
+    }
+
+    private Page list(Principal principal, PageRequest page) {
+        core.authorizer().checkTenant(principal, Privilege.ADMINISTER, MANAGE);
+        try (var now = core.store().snapshot()) {
+            var users =
+                    Users.list(now, principal.tenant(), page.after().orElse(""), page.limit())
+                            .stream()
+                            .map(each ->
+                                    new dev.hedgerow.api.User(
+                                            each.id(),
+                                            each.name(),
+                                            each.issuer(),
+                                            each.groups(),
+                                            each.isDisabled(),
+                                            each.created(),
+                                            each.signedIn()))
+                            .toList();
+            return new Page(users, page.next(users, dev.hedgerow.api.User::name));
+        }
+    }
+
+    private boolean change(Principal principal, ChangeUser command, Optional<String> key) {
+        if (command.verb() == Verb.ALTER_OWN) {
+            return changeOwn(principal, command.passwords());
+        }
+        core.authorizer().checkTenant(principal, Privilege.ADMINISTER, MANAGE);
+        if (command.verb() == Verb.ALTER
+                && command.passwords().isEmpty()
+                && command.isSuspended().isEmpty()) {
+            throw Call.invalid("Give the user a password or a status");
+        }
+        Optional<Tuple> password =
+                command.passwords().stream().findAny().map(accounts.passwords()::hash);
+        // the receipt of a key must not help to guess the password
+        String act = "%s %s %s".formatted(command, password.isPresent(), command.isSuspended());
+        return Boolean.parseBoolean(
+                core.once()
+                        .execute(
+                                principal,
+                                key,
+                                act,
+                                tx -> Boolean.toString(change(tx, principal, command, password)))
+                        .text());
+    }
+
+    private boolean change(
+            Transaction tx, Principal principal, ChangeUser command, Optional<Tuple> password) {
+        String tenant = principal.tenant();
+        Optional<User> found =
+                Accounts.isName(command.name())
+                        ? Users.find(tx, tenant, command.name())
+                        : Optional.empty();
+        boolean creates =
+                command.verb() == Verb.CREATE
+                        || (command.verb() == Verb.REPLACE && found.isEmpty());
+        if (command.isOptional() && found.isPresent() == creates) {
+            return false;
+        }
+        User user =
+                creates
+                        ? accounts.create(tx, tenant, command.name(), Optional.empty())
+                        : found.orElseThrow(() -> missing(command.name()));
+        boolean isDisabled =
+                command.isSuspended().orElse(user.isDisabled() && command.verb() != Verb.REPLACE);
+        if (isDisabled || command.verb() == Verb.DROP || command.verb() == Verb.REPLACE) {
+            core.accessTokens().endAll(tx, tenant, user.id());
+        }
+        password.ifPresent(row -> putPassword(tx, tenant, user, row));
+        if (command.verb() == Verb.DROP) {
+            Users.delete(tx, tenant, user);
+            tx.delete(Accounts.password(user.id()));
+        } else if (isDisabled != user.isDisabled()) {
+            Users.put(tx, tenant, user.disabled(isDisabled, accounts.now()));
+        }
+        String action =
+                creates
+                        ? "create a user"
+                        : command.verb() == Verb.DROP
+                                ? "delete a user"
+                                : isDisabled == user.isDisabled()
+                                        ? "change a user"
+                                        : isDisabled ? "disable a user" : "enable a user";
+        core.audit()
+                .record(
+                        tx,
+                        principal,
+                        action,
+                        "",
+                        user.id(),
+                        password.isPresent() ? "a new password" : "");
+        return true;
+    }
+
+    private boolean changeOwn(Principal principal, List<String> passwords) {
+        if (principal.kind() != Principal.Kind.PERSON) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s has no password: sign in as a user"
+                            .formatted(principal.actor()));
+        }
+        Tuple verified =
+                accounts.verify(
+                        principal.tenant(),
+                        principal.actor(),
+                        passwords.getFirst(),
+                        principal.credential().address());
+        Tuple next = accounts.passwords().hash(passwords.getLast());
+        return core.store()
+                .transact(tx -> {
+                    User user =
+                            Accounts.unchanged(tx, principal.tenant(), principal.actor(), verified);
+                    putPassword(tx, principal.tenant(), user, next);
+                    core.audit()
+                            .record(
+                                    tx,
+                                    principal,
+                                    "change a user",
+                                    "",
+                                    user.id(),
+                                    "a new password");
+                    return true;
+                });
+    }
+
+    private void putPassword(Transaction tx, String tenant, User user, Tuple row) {
+        if (user.issuer().isPresent()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s signs in at %s, and has no password here"
+                            .formatted(user.name(), user.issuer().get()));
+        }
+        tx.put(Accounts.password(user.id()), row);
+        tx.put(Accounts.hasPasswords(tenant), Tuple.of());
+        core.accessTokens().endSessions(tx, tenant, user.id(), 0);
+    }
+
+    static HedgerowException missing(String name) {
+        return HedgerowException.of(
+                Failure.NOT_FOUND,
+                "There is no user '%.64s'; 'hedgerow user list' lists them".formatted(name));
+    }
+}

@@ -1,0 +1,69 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.SchemaName;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The ways to sign in. */
+public interface SignIn {
+    /**
+     * What a client needs to sign a user of a tenant in.
+     *
+     * @param passwords whether the tenant has had users with a password
+     */
+    @SchemaName("SignInOptions")
+    record Options(boolean passwords, Optional<Client> provider) {}
+
+    /**
+     * Hedgerow as a public client of an identity provider.
+     *
+     * @param deviceEndpoint of RFC 8628, if the provider has one
+     */
+    @SchemaName("OidcClient")
+    record Client(
+            String issuer,
+            String clientId,
+            String publicUrl,
+            String tokenEndpoint,
+            Optional<String> deviceEndpoint) {}
+
+    /**
+     * An attempt to sign in with a password.
+     *
+     * @param user {@code NAME}, or {@code TENANT/NAME}
+     */
+    record Credentials(String user, String password) {
+        @Override
+        public String toString() {
+            return "Credentials[]";
+        }
+    }
+
+    /** A session, whose secret is sent like an access token. */
+    record SessionToken(String token, Instant expiresAt) {
+        @Override
+        public String toString() {
+            return "SessionToken[]";
+        }
+    }
+
+    /**
+     * The OpenID Connect provider of a tenant.
+     *
+     * @param issuer its URL, exactly as in its tokens
+     * @param clientId of a public client with PKCE and the device flow
+     * @param publicUrl at which browsers and agents reach Hedgerow
+     * @param audience of access tokens for REST and Bolt; default: the public URL. That of MCP is
+     *     the public URL and {@code /mcp}.
+     * @param nameClaim default: {@code preferred_username}
+     * @param groupsClaim default: {@code groups}
+     */
+    @SchemaName("OidcProvider")
+    record Provider(
+            String issuer,
+            String clientId,
+            String publicUrl,
+            Optional<String> audience,
+            Optional<String> nameClaim,
+            Optional<String> groupsClaim) {}
+}

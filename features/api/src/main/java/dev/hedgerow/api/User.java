@@ -1,0 +1,69 @@
+package dev.hedgerow.api;
+
+import dev.hedgerow.api.schema.SchemaName;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A person or service that signs in. The policy gives it its grants.
+ *
+ * @param issuer of the identity provider; absent for a user with a password
+ * @param groups that the provider has named last
+ * @param signedInAt the last time, to a day
+ */
+public record User(
+        String id,
+        String name,
+        Optional<String> issuer,
+        List<String> groups,
+        boolean disabled,
+        Instant createdAt,
+        Optional<Instant> signedInAt) {
+    /** A page of users, ordered by name. {@code next} is the position of the next page. */
+    @SchemaName("UserPage")
+    public record Page(List<User> users, Optional<String> next) implements Paged {}
+
+    /**
+     * A request to create a user.
+     *
+     * @param name 1 to 64 of a-z, 0-9, '.', '_' and '-'. It is never used again.
+     * @param password 8 to 1,024 characters
+     */
+    public record CreateUser(String name, String password) {
+        @Override
+        public String toString() {
+            return "CreateUser[%s]".formatted(name);
+        }
+    }
+
+    /**
+     * A request to change a user.
+     *
+     * @param password a new one, which ends the user's sessions
+     * @param disabled true ends all sessions and tokens of the user, and refuses sign-ins
+     */
+    public record ChangeUser(Optional<String> password, Optional<Boolean> disabled) {
+        @Override
+        public String toString() {
+            return "ChangeUser[%s, %s]".formatted(password.isPresent(), disabled);
+        }
+    }
+
+    /** A request of a user to change the own password. */
+    public record ChangePassword(String current, String password) {
+        @Override
+        public String toString() {
+            return "ChangePassword[]";
+        }
+    }
+
+    /**
+     * A user after a change.
+     *
+     * @param unconfirmed nodes that did not confirm the change. It holds for them after {@code
+     *     registry-grace} at the latest.
+     */
+    @SchemaName("ChangedUser")
+    public record Changed(String name, Optional<List<String>> unconfirmed) {}
+}

@@ -1,0 +1,84 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What a request needs, to explain why no grant allows it.
+ *
+ * @param what the action, such as {@code create a graph}
+ * @param graph {@code *} for all; empty if it is not known yet
+ * @param branch the same
+ */
+record Refusal(Privilege needed, String what, String graph, String branch) {
+    /**
+     * @param token its grant, if that is the obstacle
+     */
+    HedgerowException failure(Principal principal, Optional<Grant> token) {
+        String word = ResponseFormats.word(needed);
+        if (token.isEmpty()) {
+            String user = Principal.person(principal.actor());
+            String place =
+                    graph.isEmpty()
+                            ? ""
+                            : graph.equals("*")
+                                    ? " on all graphs"
+                                    : " on " + graph + (branch.isEmpty() ? "" : "@" + branch);
+            return of(
+                    principal,
+                    "%s may not %s: no rule of the policy gives %s '%s'%s. 'hedgerow token self' shows the grants, and an administrator can add one"
+                            .formatted(principal.actor(), what, user, word, place),
+                    "needs",
+                    word);
+        }
+        Grant grant = token.get();
+        String begin = "The token of %s may not %s: ".formatted(principal.actor(), what);
+        if (!grant.has(needed)) {
+            String right = ResponseFormats.word(AccessLevel.of(needed));
+            return of(
+                    principal,
+                    begin
+                            + (grant.level().compareTo(AccessLevel.of(needed)) >= 0
+                                    ? "that needs '%s', which only a person who has signed in can use"
+                                            .formatted(word)
+                                    : "that needs the right '%s', and it has only '%s'"
+                                            .formatted(right, ResponseFormats.word(grant.level()))),
+                    "needs",
+                    right);
+        }
+        return switch (branch) {
+            case "" ->
+                    of(
+                            principal,
+                            begin
+                                    + "it is restricted to %s. Use a token without a restriction of graphs or branches"
+                                            .formatted(grant.restriction()),
+                            "needs",
+                            "a token for all graphs");
+            case "*" ->
+                    of(
+                            principal,
+                            begin
+                                    + "that affects all branches, and it is restricted to "
+                                    + grant.restriction(),
+                            "needs",
+                            "a token for all branches");
+            default ->
+                    of(
+                            principal,
+                            begin
+                                    + "it cannot write to the branch '%s'. It is restricted to %s"
+                                            .formatted(branch, grant.restriction()),
+                            "branch",
+                            branch);
+        };
+    }
+
+    private static HedgerowException of(
+            Principal principal, String sentence, String key, String value) {
+        return HedgerowException.of(
+                Failure.FORBIDDEN, sentence, Map.of("actor", principal.actor(), key, value));
+    }
+}

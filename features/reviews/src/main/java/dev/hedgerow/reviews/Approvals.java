@@ -1,0 +1,159 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Review.ApproveReview;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.ReviewUseCases.Decision;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The approvals of reviews. Each is bound to the commit and the decisions that its user has seen.
+ */
+record Approvals(Core core) {
+    private static final int PER_REVIEW_MAX = 100;
+
+    Review add(
+            Transaction tx, Principal principal, Graph graph, Review review, ApproveReview seen) {
+        String user = principal.actor();
+        if (principal.kind() != Principal.Kind.PERSON) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s may not approve: sign in as a user, with 'hedgerow login'"
+                            .formatted(user));
+        }
+        if (MergeRules.isAuthor(user, graph, review)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "%s, or a token or agent of that user, has opened the review or made some of its commits: ask someone else to approve it"
+                            .formatted(user));
+        }
+        CommitTimestamp commit =
+                MergeRules.seenCommit(review, seen.ifFrom().map(GraphUseCases::commit));
+        CommitTimestamp head = graph.head(review.from());
+        if (!commit.equals(head)) {
+            throw MergeRules.unseenCommits(review, head);
+        }
+        Map<String, Decision> decisions = ReviewStore.decisions(tx, graph.id(), review.id());
+        MergeRules.requireSeen(principal, review, decisions, seen.ifDecisions());
+        String digest = ReviewStore.digest(decisions);
+        ReviewNotes.putApprovals(
+                tx,
+                graph.id(),
+                review.id(),
+                Stream.concat(Stream.of(user), users(tx, graph, review, commit, digest).stream())
+                        .distinct()
+                        .limit(PER_REVIEW_MAX)
+                        .map(each -> new ReviewNotes.Approval(each, commit, digest))
+                        .toList());
+        core.audit()
+                .record(
+                        tx,
+                        principal,
+                        "approve a review",
+                        graph.entry().name(),
+                        review.id(),
+                        commit.toString());
+        return review;
+    }
+
+    private static List<String> users(
+            Reader reader, Graph graph, Review review, CommitTimestamp commit, String decisions) {
+        return ReviewNotes.approvals(reader, graph.id(), review.id()).stream()
+                .filter(each -> each.commit().equals(commit) && each.decisions().equals(decisions))
+                .map(ReviewNotes.Approval::user)
+                .toList();
+    }
+
+    /**
+     * Those who have approved this state, may still approve, and have not become an author by
+     * asking again.
+     */
+    List<String> valid(
+            Reader reader, Graph graph, Review review, CommitTimestamp commit, String decisions) {
+        return users(reader, graph, review, commit, decisions).stream()
+                .filter(user -> !Principal.person(review.author()).equals(user))
+                .filter(user ->
+                        core.accessTokens()
+                                .standIn(graph.entry().tenant(), user)
+                                .filter(now ->
+                                        Authorizer.allows(
+                                                now,
+                                                Privilege.APPROVE,
+                                                graph.entry(),
+                                                graph.branch(review.into())))
+                                .isPresent())
+                .sorted()
+                .toList();
+    }
+
+    private static int needed(Reader reader, Graph graph, Review review) {
+        return graph.findBranch(reader, review.into())
+                .map(into -> into.rules().approvals())
+                .orElse(0);
+    }
+
+    Optional<dev.hedgerow.api.Review.Approvals> view(
+            Reader reader, Graph graph, Review review, CommitTimestamp commit, String decisions) {
+        return Optional.of(
+                        new dev.hedgerow.api.Review.Approvals(
+                                needed(reader, graph, review),
+                                valid(reader, graph, review, commit, decisions)))
+                .filter(all -> all.needed() > 0 || !all.users().isEmpty());
+    }
+
+    /**
+     * For the transaction of a merge. It reads the rule and the approvals, so that no race merges
+     * without them.
+     *
+     * @param reason with which an administrator merges without them; may be empty
+     * @throws HedgerowException FORBIDDEN
+     */
+    void require(
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            Review review,
+            CommitTimestamp commit,
+            String decisions,
+            String reason) {
+        int needed = needed(tx, graph, review);
+        int given = needed == 0 ? 0 : valid(tx, graph, review, commit, decisions).size();
+        if (given >= needed) {
+            return;
+        }
+        if (reason.isEmpty()) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The review %s has %d of the %d approvals that %s needs; nothing was merged. Ask others for 'hedgerow review approve', or give a reason, which needs the right to administer"
+                            .formatted(review.id(), given, needed, review.into()));
+        }
+        core.authorizer()
+                .checkBranch(
+                        principal,
+                        Privilege.ADMINISTER,
+                        "merge without approvals",
+                        graph.entry(),
+                        review.into());
+        core.audit()
+                .record(
+                        tx,
+                        principal,
+                        "override approvals",
+                        graph.entry().name(),
+                        review.id(),
+                        "%d of %d".formatted(given, needed));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.hedgerow.neo4j;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** All three flows against a real Keycloak, with the realm of the guide. */
+@Timeout(600)
+@SystemTier
+final class KeycloakTest {
+    private static final String USERS =
+"""
+"users": [
+  {"username": "mia", "enabled": true, "groups": ["/sales"], "credentials": [{"type": "password", "value": "secret of mia"}]},
+  {"username": "noor", "enabled": true, "groups": ["/stewards"], "credentials": [{"type": "password", "value": "secret of noor"}]}],
+"requiredActions": [{"alias": "VERIFY_PROFILE", "providerId": "VERIFY_PROFILE", "enabled": false}],
+""";
+
+    @TempDir Path folder;
+
+    @Test
+    void agentProposesAPersonApprovesAndTheAuditLogShowsBoth() throws Exception {
+        assumeTrue(Files.exists(Path.of("js/node_modules")), "npm has installed nothing");
+        int port;
+        try (var free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        try (var node = new BoltNode(folder, "--oidc-hosts", "127.0.0.1:" + port)) {
+            String url = node.rest().address().url().toString();
+            Process keycloak = keycloak(port, url);
+            try {
+                var script = new ProcessBuilder("node", "js/keycloak.js").redirectErrorStream(true);
+                script.environment()
+                        .putAll(
+                                Map.of(
+                                        "HEDGEROW_PUBLIC_URL",
+                                        url,
+                                        "COMMAND",
+                                        PackagedNode.distribution()
+                                                .resolve("bin/hedgerow")
+                                                .toString(),
+                                        "ADMIN_TOKEN",
+                                        node.token(),
+                                        "ISSUER",
+                                        "http://127.0.0.1:%d/realms/hedgerow".formatted(port),
+                                        "BOLT",
+                                        node.url(),
+                                        "HOME",
+                                        folder.toString()));
+                Process process = script.start();
+                assertThat(
+                                new String(
+                                        process.getInputStream().readAllBytes(),
+                                        StandardCharsets.UTF_8))
+                        .contains("all as expected");
+            } finally {
+                keycloak.descendants().forEach(ProcessHandle::destroyForcibly);
+                keycloak.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    /** Returns when it serves. */
+    private Process keycloak(int port, String url) throws IOException {
+        Path home;
+        try (Stream<Path> versions = Files.list(Path.of("target/keycloak"))) {
+            home = versions.max(Comparator.naturalOrder()).orElseThrow();
+        }
+        DurableFiles.delete(home.resolve("data"));
+        Files.writeString(
+                Files.createDirectories(home.resolve("data/import")).resolve("hedgerow-realm.json"),
+                "{"
+                        + USERS
+                        + Files.readString(Repository.file("examples/keycloak/hedgerow-realm.json"))
+                                .substring(1));
+        var command =
+                new ProcessBuilder(
+                                home.resolve("bin/kc.sh").toString(),
+                                "start-dev",
+                                "--import-realm",
+                                "--db=dev-mem",
+                                "--http-host=127.0.0.1",
+                                "--http-port=" + port)
+                        .redirectErrorStream(true);
+        command.environment()
+                .putAll(
+                        Map.of(
+                                "HEDGEROW_PUBLIC_URL",
+                                url,
+                                "JAVA_HOME",
+                                System.getProperty("java.home"),
+                                "JAVA_OPTS",
+                                "-Xmx700m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+        Process process = command.start();
+        BufferedReader output = process.inputReader();
+        for (String line = "";
+                !line.contains("Listening on");
+                line = Objects.requireNonNull(output.readLine(), "Keycloak has ended")) {
+            System.out.println(line);
+        }
+        return process;
+    }
+}
