@@ -16,6 +16,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>egress</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>graph</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>cypher</artifactId></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>database</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>

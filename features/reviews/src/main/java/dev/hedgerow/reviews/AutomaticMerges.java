@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Turns;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;

@@ -16,6 +16,7 @@ import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.Turns;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.core.rest.RowRoutes;
 import dev.hedgerow.graph.Change;

@@ -173,6 +173,7 @@ final class PageExamplesTest {
         examples.add(new Example(0, "hedgerow graph delete shop --yes", ""));
         examples.addAll(examples("docs/how-to/data/loading-files.md"));
         examples.addAll(examples("docs/how-to/data/graph-files.md"));
+        examples.addAll(examples("docs/how-to/access/users.md"));
         examples.add(new Example(0, "hedgerow branch create shop draft", ""));
         examples.addAll(examples("docs/reference/cypher.md"));
         examples.addAll(examples("docs/how-to/search/search.md"));

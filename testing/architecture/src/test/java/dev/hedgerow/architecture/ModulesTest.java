@@ -194,7 +194,14 @@ final class ModulesTest {
                     Map.entry(
                             "access",
                             Set.of(
-                                    "kernel", "store", "cells", "egress", "graph", "cypher", "api",
+                                    "kernel",
+                                    "store",
+                                    "cells",
+                                    "egress",
+                                    "graph",
+                                    "cypher",
+                                    "database",
+                                    "api",
                                     "core")),
                     Map.entry("http", Set.of("kernel", "api", "core")),
                     Map.entry(

@@ -3,6 +3,24 @@ package dev.hedgerow.neo4j;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /** All three flows against a real Keycloak, with the realm of the guide. */
 @Timeout(600)
 @SystemTier

@@ -1,0 +1,80 @@
+"""Signing in, and what a user then does."""
+
+import json
+import stat
+import threading
+from datetime import timedelta
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+from urllib.parse import parse_qs
+
+import pytest
+from conftest import Node
+
+import hedgerow
+from hedgerow import _login
+
+
+def test_user_signs_in_approves_and_is_disabled(
+    db: hedgerow.Client, node: Node, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    graph = db.create_graph("approved")
+    graph.protect(approvals=1)
+    graph.create_branch("x")
+    graph.query("CREATE ()", at="x")
+    review = graph.reviews.open("x")
+    db.access.create_user("noor", "a long password")
+    db.access.apply_policy("rules: [{id: a, user: noor, graphs: [approved], actions: [approve]}]")
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.delenv("HEDGEROW_TOKEN", raising=False)
+
+    hedgerow.login(node.url, user="noor", password="a long password").close()
+
+    assert stat.S_IMODE((tmp_path / ".hedgerow/login.json").stat().st_mode) == 0o600
+    with hedgerow.connect() as noor:
+        assert noor.graph("approved").reviews.approve(review).approvals == hedgerow.Approvals(
+            1, ("noor",)
+        )
+        assert noor.create_token("robin", "read", valid=timedelta(hours=1)).name == "noor via robin"
+        db.access.change_user("noor", disabled=True)
+        with pytest.raises(hedgerow.AccessError):
+            noor.tokens()
+    assert "approve a review" in [entry.action for entry in db.access.audit(user="noor")]
+
+
+def test_device_flow_waits_and_its_token_is_renewed(tmp_path: Path) -> None:
+    answers = [
+        {
+            "device_code": "d",
+            "user_code": "u",
+            "verification_uri": "v",
+            "expires_in": 60,
+            "interval": 0,
+        },
+        {"error": "authorization_pending"},
+        {"access_token": "first", "refresh_token": "r", "expires_in": 1},
+        {"access_token": "second", "expires_in": 300},
+    ]
+    forms = []
+
+    class Provider(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            forms.append(parse_qs(self.rfile.read(int(self.headers["Content-Length"])).decode()))
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write(json.dumps(answers.pop(0)).encode())
+
+    with HTTPServer(("127.0.0.1", 0), Provider) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        url = f"http://127.0.0.1:{server.server_port}"
+        file = tmp_path / "login.json"
+        _login.save(
+            file,
+            _login.at_provider(
+                "node", {"clientId": "c", "tokenEndpoint": url, "deviceEndpoint": url}
+            ),
+        )
+
+        assert [_login.current_token(file, "node") for _ in range(2)] == ["second", "second"]
+        server.shutdown()
+    assert forms[-1]["refresh_token"] == ["r"]
