@@ -77,7 +77,7 @@ class Access:
     def change_user(
         self, name: str, *, password: str | None = None, disabled: bool | None = None
     ) -> None:
-        """A password ends the user's sessions. Disabling also ends its tokens."""
+        """A new password, like disabling, ends the user's sessions and tokens."""
         self._write("PUT", path("users", name), password=password, disabled=disabled)
 
     def delete_user(self, name: str) -> None:

@@ -160,7 +160,7 @@ export function App() {
                         </Page>
                     }
                 >
-                    <View place={place} />
+                    <View place={caller.data.grants?.length === 0 ? { view: "access" } : place} />
                 </Suspense>
             </Boundary>
             <Overlays place={place} />

@@ -25,7 +25,7 @@ import {
 } from "lucide-react";
 import type { Self } from "./base/api";
 import { useConnection } from "./base/connection";
-import { client, useGraphs, useOperations } from "./base/data";
+import { client, useGraphs, useOperations, useCaller } from "./base/data";
 import { ago } from "./base/format";
 import { Link } from "./base/parts";
 import { PickerButton } from "./base/picker";
@@ -55,6 +55,8 @@ const isAt = (place: Place, to: Place): boolean =>
 function Places({ place }: { place: Place }) {
     const operations = useOperations(OPERATIONS);
     const running = operations.data?.operations.filter((each) => !each.endedAt).length ?? 0;
+    const caller = useCaller().data;
+    const operates = !caller?.user || caller.right === "administer";
     const item = (to: Place, icon: ReactNode, text: string, hint = "") => (
         <Link to={to} aria-current={isAt(place, to) ? "page" : undefined}>
             {icon}
@@ -82,10 +84,10 @@ function Places({ place }: { place: Place }) {
             {item({ view: "graphs" }, <Database />, "Graphs")}
             {item({ view: "operations" }, <Activity />, "Operations", running ? `${running} running` : "")}
             {item({ view: "queries" }, <Gauge />, "Query statistics")}
-            {item({ view: "fleet" }, <Server />, "Fleet")}
-            {item({ view: "tables" }, <Table />, "Tables")}
+            {operates && item({ view: "fleet" }, <Server />, "Fleet")}
+            {operates && item({ view: "tables" }, <Table />, "Tables")}
             {item({ view: "access" }, <KeyRound />, "Access")}
-            {item({ view: "audit" }, <ScrollText />, "Audit log")}
+            {operates && item({ view: "audit" }, <ScrollText />, "Audit log")}
         </>
     );
 }

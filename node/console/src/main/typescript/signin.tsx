@@ -58,7 +58,7 @@ export function SignIn({ again = false }: { again?: boolean }) {
                 </p>
                 {options?.passwords && (
                     <>
-                        <label htmlFor="user">User name, to sign in with a password</label>
+                        <label htmlFor="user">User name</label>
                         <input
                             id="user"
                             autoComplete="username"
@@ -67,14 +67,14 @@ export function SignIn({ again = false }: { again?: boolean }) {
                         />
                     </>
                 )}
-                <label htmlFor="token">{user ? "Password" : "Access token"}</label>
+                <label htmlFor="token">{options?.passwords ? "Password, or an access token" : "Access token"}</label>
                 <input
                     id="token"
                     name="token"
                     type="password"
                     required
                     autoComplete={user ? "current-password" : "off"}
-                    placeholder={user ? "" : "hg_…"}
+                    placeholder={options?.passwords ? "" : "hg_…"}
                     autoFocus
                 />
                 {error && <Failure error={error} />}

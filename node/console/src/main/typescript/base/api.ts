@@ -347,7 +347,7 @@ export interface ChangeSource {
 
 /** A request to change a user. */
 export interface ChangeUser {
-    /** A new one, which ends the user's sessions */
+    /** A new one, which ends the user's sessions and tokens */
     password?: string;
     /** True ends all sessions and tokens of the user, and refuses sign-ins */
     disabled?: boolean;

@@ -235,7 +235,7 @@ export function AccessView() {
                                     each.queries
                                         ? `${each.right}, only ${each.queries.join(", ") || "no query"}`
                                         : each.right,
-                                    each.graphs?.join(", ") ?? "all",
+                                    each.graphs?.join(", ") ?? (each.name.includes(" via ") ? "its owner's" : "all"),
                                     each.branches ? `${each.branches}*` : "all",
                                     <Time of={each.createdAt} />,
                                     until(each.expiresAt),

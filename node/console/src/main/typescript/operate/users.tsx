@@ -124,7 +124,7 @@ export function AuditView() {
                         <SilentCells of={pages.flatMap((page) => page.silentCells ?? [])}>Entries</SilentCells>
                         <DataTable
                             label="Audit log"
-                            head={["Time", "Who", "Action", "Graph", "Object", "Outcome", "From"]}
+                            head={["Time", "Who", "Action", "Outcome", "Graph", "From", "Object"]}
                             rows={pages
                                 .flatMap((page) => page.entries)
                                 .map((each, index) => ({
@@ -137,10 +137,10 @@ export function AuditView() {
                                             [each.user, each.client].filter(Boolean).join(" via "),
                                         ) ?? "unknown",
                                         each.action,
-                                        only("graph", each.graph),
-                                        [each.object, each.result].filter(Boolean).join(": "),
                                         each.count > 1 ? `${each.outcome}, ${each.count} times` : each.outcome,
+                                        only("graph", each.graph),
                                         each.address,
+                                        [each.object, each.result].filter(Boolean).join(": "),
                                     ],
                                 }))}
                         />

@@ -4,6 +4,7 @@ import static dev.hedgerow.operations.Fixture.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
@@ -161,6 +162,7 @@ class TargetsTest {
     }
 
     @Test
+    @LongTier
     void lineHasAnEnd() {
         Fixture.play(
                 1,

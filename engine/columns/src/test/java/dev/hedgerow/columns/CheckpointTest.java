@@ -3,6 +3,7 @@ package dev.hedgerow.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.store.Store;
@@ -38,6 +39,7 @@ class CheckpointTest {
     }
 
     @Test
+    @LongTier
     void graphThatGrewByCommitsIsNotScannedAfterARestart() throws IOException {
         try (Store store = Stores.open(folder.resolve("store"), environment)) {
             var open = OpenStore.create(store, start(), "g", "");

@@ -61,6 +61,11 @@ final class Accounts {
         return SERVICE.key("password", user);
     }
 
+    /** The time of the deletion of a user. */
+    static Key deleted(String user) {
+        return SERVICE.key("user-deleted", user);
+    }
+
     static Key hasPasswords(String tenant) {
         return SERVICE.key("has-passwords", tenant);
     }
@@ -75,7 +80,12 @@ final class Accounts {
                 && !core.accessTokens().hasActor(tx, tenant, name);
     }
 
-    User create(Transaction tx, String tenant, String name, Optional<String> issuer) {
+    User create(
+            Transaction tx,
+            String tenant,
+            String name,
+            Optional<String> issuer,
+            Instant notBefore) {
         if (!isName(name)) {
             throw Call.invalid(
                     "The name of a user has 1 to 64 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit");
@@ -102,7 +112,7 @@ final class Accounts {
                         now(),
                         Optional.empty(),
                         false,
-                        Instant.EPOCH);
+                        notBefore);
         Users.put(tx, tenant, user);
         return user;
     }
@@ -172,21 +182,27 @@ final class Accounts {
      * What a session is for.
      *
      * @param client of the provider; empty for a browser or a password
+     * @param issued when the groups were true
      * @param agent its right, if the session is for MCP
      */
     record Purpose(
-            String client, Optional<AccessLevel> agent, List<String> groups, Instant expires) {}
+            String client,
+            Optional<AccessLevel> agent,
+            List<String> groups,
+            Instant issued,
+            Instant expires) {}
 
     AccessTokens.Session begin(
             Transaction tx, String tenant, User user, String secret, Purpose purpose) {
         boolean isAgent = purpose.agent().isPresent();
         // each change of the row costs all cells a read
         if (!isAgent
+                && user.signedIn().filter(purpose.issued()::isBefore).isEmpty()
                 && (!user.groups().equals(purpose.groups())
                         || user.signedIn()
                                 .filter(last -> last.plus(Duration.ofDays(1)).isAfter(now()))
                                 .isEmpty())) {
-            Users.put(tx, tenant, user.signedIn(now(), purpose.groups()));
+            Users.put(tx, tenant, user.signedIn(purpose.issued(), purpose.groups()));
         }
         var scope =
                 new AccessToken.Scope(

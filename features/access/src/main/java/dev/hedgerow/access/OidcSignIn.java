@@ -48,6 +48,7 @@ import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.net.URI;
 import java.text.ParseException;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -130,6 +131,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                     ? Optional.of(scope(claims))
                                     : Optional.empty(),
                             groups(provider, claims),
+                            claims.getIssueTime().toInstant(),
                             claims.getExpirationTime().toInstant());
             var _ = session(provider, claims, given.text(), purpose, given.address());
             return true;
@@ -222,8 +224,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                             .isBefore(found.notBefore())) {
                                 throw HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
-                                        "The user %s is disabled, or has been since the provider issued this JWT"
-                                                .formatted(found.name()));
+                                        "The user is disabled, or was disabled or deleted after the provider issued this JWT");
                             }
                             // a client's first requests arrive together
                             if (!core.accessTokens().exists(tx, secret)) {
@@ -268,7 +269,19 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                         .filter(each -> accounts.isFree(tx, tenant, each))
                         .findFirst()
                         .orElse(base);
-        User user = accounts.create(tx, tenant, name, Optional.of(provider.issuer()));
+        // the JWTs of a deleted user must not create its successor
+        long deleted =
+                tx.get(subject)
+                        .flatMap(row -> tx.get(Accounts.deleted(row.tuple().string(0))))
+                        .map(row -> row.tuple().number(0))
+                        .orElse(0L);
+        User user =
+                accounts.create(
+                        tx,
+                        tenant,
+                        name,
+                        Optional.of(provider.issuer()),
+                        Instant.ofEpochMilli(deleted));
         tx.put(subject, Tuple.of(user.id()));
         var _ =
                 core.audit()
@@ -356,6 +369,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                             "",
                             Optional.empty(),
                             groups(provider, claims),
+                            claims.getIssueTime().toInstant(),
                             accounts.now().plus(Accounts.SESSION)),
                     callback.address());
         } catch (IOException | KeySourceException e) {

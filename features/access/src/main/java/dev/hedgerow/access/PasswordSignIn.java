@@ -22,7 +22,11 @@ record PasswordSignIn(Core core, Accounts accounts) {
         String secret = core.accessTokens().newSecret();
         var purpose =
                 new Accounts.Purpose(
-                        "", Optional.empty(), List.of(), accounts.now().plus(Accounts.SESSION));
+                        "",
+                        Optional.empty(),
+                        List.of(),
+                        accounts.now(),
+                        accounts.now().plus(Accounts.SESSION));
         User user =
                 core.store()
                         .transact(tx -> {

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -170,16 +171,19 @@ final class UserRoutes {
         }
         User user =
                 creates
-                        ? accounts.create(tx, tenant, command.name(), Optional.empty())
+                        ? accounts.create(
+                                tx, tenant, command.name(), Optional.empty(), Instant.EPOCH)
                         : found.orElseThrow(() -> missing(command.name()));
         boolean isDisabled =
                 command.isSuspended().orElse(user.isDisabled() && command.verb() != Verb.REPLACE);
-        if (isDisabled || command.verb() == Verb.DROP || command.verb() == Verb.REPLACE) {
+        // whoever has stolen the password can have created tokens
+        if (isDisabled || command.verb() == Verb.DROP || password.isPresent()) {
             core.accessTokens().endAll(tx, tenant, user.id());
         }
         password.ifPresent(row -> putPassword(tx, tenant, user, row));
         if (command.verb() == Verb.DROP) {
             Users.delete(tx, tenant, user);
+            tx.put(Accounts.deleted(user.id()), Tuple.of(accounts.now().toEpochMilli()));
             tx.delete(Accounts.password(user.id()));
         } else if (isDisabled != user.isDisabled()) {
             Users.put(tx, tenant, user.disabled(isDisabled, accounts.now()));

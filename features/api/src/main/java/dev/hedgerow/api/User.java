@@ -40,7 +40,7 @@ public record User(
     /**
      * A request to change a user.
      *
-     * @param password a new one, which ends the user's sessions
+     * @param password a new one, which ends the user's sessions and tokens
      * @param disabled true ends all sessions and tokens of the user, and refuses sign-ins
      */
     public record ChangeUser(Optional<String> password, Optional<Boolean> disabled) {

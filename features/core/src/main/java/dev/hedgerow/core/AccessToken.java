@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param name of the token or client; for the session of a person, empty
  * @param issuer the actor who created it
  * @param expires the end of its validity; empty for unlimited
- * @param account see {@link Principal}; of a token, its id
+ * @param account the {@link Principal.Credential#client}; of a token, its id
  */
 public record AccessToken(
         String id,

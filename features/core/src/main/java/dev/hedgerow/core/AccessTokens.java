@@ -231,7 +231,7 @@ public final class AccessTokens {
             }
             boolean isOwned = token.owner().isPresent();
             return new Principal(
-                    token.account(),
+                    token.owner().map(AccessToken.Owner::id).orElse(token.account()),
                     token.actor(),
                     token.tenant(),
                     grants(rows::get, token),
@@ -242,6 +242,7 @@ public final class AccessTokens {
                     new Principal.Credential(
                             token.kind(),
                             token.id(),
+                            token.account(),
                             HexFormat.of().formatHex(hash),
                             token.owner().map(AccessToken.Owner::id),
                             address));
@@ -275,7 +276,7 @@ public final class AccessTokens {
         return reader.get(key(secret)).isPresent();
     }
 
-    boolean isValid(String secret) {
+    public boolean isValid(String secret) {
         return rows.get(key(secret))
                 .map(AccessToken::decode)
                 .filter(token -> !hasExpired(token))
@@ -335,7 +336,7 @@ public final class AccessTokens {
                                 Optional.empty(),
                                 Optional.empty(),
                                 new Principal.Credential(
-                                        Principal.Kind.PERSON, "", "", Optional.of(""), "")));
+                                        Principal.Kind.PERSON, "", "", "", Optional.of(""), "")));
     }
 
     /** The token or session of a caller. */

@@ -198,7 +198,11 @@ public final class Authorizer {
 
     /** {@link #checkTenant} for what all tenants share: nodes, cells, backups and tables. */
     public void checkOperator(Principal principal, Privilege needed, String what) {
-        checkTenant(principal, needed, what);
+        // a rule about all graphs is not one about the fleet
+        checkTenant(
+                principal,
+                principal.credential().user().isPresent() ? Privilege.ADMINISTER : needed,
+                what);
         if (!principal.tenant().equals(AccessTokens.TENANT)) {
             throw refuse(
                     principal,
@@ -225,7 +229,7 @@ public final class Authorizer {
         require(
                 principal,
                 grant ->
-                        grant.rule().isEmpty()
+                        principal.kind() == Principal.Kind.TOKEN
                                 ? inTenant(Privilege.WRITE).test(grant)
                                 : grant.has(Privilege.ADMINISTER)
                                         && grant.includesName(name)

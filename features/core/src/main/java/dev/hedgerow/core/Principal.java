@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 /**
  * The authenticated caller of a request. Only {@link Authorizer} draws conclusions from its grants.
  *
- * @param account whose quotas and idempotency keys apply: a token with its sessions, or a user with
- *     one client
+ * @param account whose quotas apply: a token with its sessions, or a user with all tokens and
+ *     agents
  * @param actor the name in commits and operations: that of a token, of a user, or {@code USER via
  *     CLIENT}
  * @param tenant whose graphs the caller can access
@@ -49,12 +49,19 @@ public record Principal(
      * What a request has presented.
      *
      * @param id of the token or session
+     * @param client whose idempotency keys apply: a token with its sessions, or a user with one
+     *     client, whose JWTs change
      * @param hash of its secret, in hexadecimal
      * @param user the id of the user for whom it acts
      * @param address of the client
      */
     public record Credential(
-            Kind kind, String id, String hash, Optional<String> user, String address) {}
+            Kind kind,
+            String id,
+            String client,
+            String hash,
+            Optional<String> user,
+            String address) {}
 
     /** The node's own work for a tenant. */
     public static Principal ofNode(
@@ -67,7 +74,7 @@ public record Principal(
                 List.of(grant),
                 Optional.empty(),
                 Optional.empty(),
-                new Credential(Kind.NODE, account, "", Optional.empty(), ""));
+                new Credential(Kind.NODE, account, account, "", Optional.empty(), ""));
     }
 
     public Kind kind() {
@@ -97,9 +104,9 @@ public record Principal(
         return Origin.of(actor, tenant);
     }
 
-    /** The idempotency key in its stored form. Two accounts can use the same key independently. */
+    /** The idempotency key in its stored form. Two clients can use the same key independently. */
     public Optional<String> own(Optional<String> key) {
-        return key.map(text -> account + ":" + text);
+        return key.map(text -> credential.client() + ":" + text);
     }
 
     /** The first grant that allows a request. */

@@ -10,6 +10,7 @@ import dev.hedgerow.cells.CellLink.Method;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +51,10 @@ public final class SignIns {
     private final Semaphore checks = new Semaphore(CHECKS_MAX);
     private final Turns<String> turns = new Turns<>();
 
-    /** By a salted hash of user and password. */
-    private final Cache<String, String> logons =
+    private record Logon(byte[] digest, String secret) {}
+
+    /** By address and user. */
+    private final Cache<String, Logon> logons =
             Caffeine.newBuilder().maximumSize(LOGONS_MAX).executor(Runnable::run).build();
 
     /**
@@ -116,28 +119,24 @@ public final class SignIns {
 
     /**
      * The secret of a session that the connections of a pool share, so that its password is hashed
-     * once.
+     * once. A wrong password drops it from the cache: otherwise guesses would meet no back-off.
      */
     public String shared(Password attempt) {
         String key =
-                HexFormat.of()
-                        .formatHex(
-                                Digests.sha256(
-                                        salt
-                                                + attempt.user().length()
-                                                + ":"
-                                                + attempt.user()
-                                                + attempt.password()));
+                attempt.address() + " " + HexFormat.of().formatHex(Digests.sha256(attempt.user()));
+        byte[] digest = Digests.sha256(salt + attempt.password());
         return turns.take(
                 key,
                 () -> {
-                    String known = logons.getIfPresent(key);
-                    if (known == null || !tokens.isValid(known)) {
+                    Logon known = logons.getIfPresent(key);
+                    if (known == null
+                            || !MessageDigest.isEqual(known.digest(), digest)
+                            || !tokens.isValid(known.secret())) {
                         logons.invalidate(key);
-                        known = withPassword(attempt).secret();
+                        known = new Logon(digest, withPassword(attempt).secret());
                         logons.put(key, known);
                     }
-                    return known;
+                    return known.secret();
                 });
     }
 

@@ -98,7 +98,7 @@ public final class TokenUseCases {
         } else if (requested.valid().filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0).isEmpty()
                 || requested.right() == AccessLevel.ADMINISTER) {
             throw invalid(
-                    "The token of a user reads or writes, and is valid for at most %d days: give that time"
+                    "The token of a user reads or writes, and is valid for at most %d days: give that time, as in --valid 30d"
                             .formatted(OWNED_VALID_MAX.toDays()));
         }
         AccessToken token = token(principal, requested, owner);

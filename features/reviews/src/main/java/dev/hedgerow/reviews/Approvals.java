@@ -7,6 +7,7 @@ import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -47,6 +48,15 @@ record Approvals(Core core) {
             throw MergeRules.unseenCommits(review, head);
         }
         Map<String, Decision> decisions = ReviewStore.decisions(tx, graph.id(), review.id());
+        if (decisions.values().stream()
+                .anyMatch(each ->
+                        each.actor().equals(user)
+                                && each.choice() instanceof MergeRequest.Resolution.Value)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "%s has resolved a conflict with a new value, and so is an author: ask someone else to approve"
+                            .formatted(user));
+        }
         MergeRules.requireSeen(principal, review, decisions, seen.ifDecisions());
         String digest = ReviewStore.digest(decisions);
         ReviewNotes.putApprovals(

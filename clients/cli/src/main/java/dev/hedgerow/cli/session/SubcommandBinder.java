@@ -34,7 +34,8 @@ public final class SubcommandBinder {
      * subcommands; otherwise its method of this name is the command.
      */
     public CommandLine add(CommandLine root, String name, Object holder) {
-        if (holder.getClass().getAnnotation(Command.class).name().equals(name)) {
+        Command noun = holder.getClass().getAnnotation(Command.class);
+        if (noun != null && noun.name().equals(name)) {
             addGroup(root, holder);
         } else {
             Method method =

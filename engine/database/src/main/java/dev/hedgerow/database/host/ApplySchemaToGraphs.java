@@ -232,7 +232,13 @@ public final class ApplySchemaToGraphs implements OperationType<ApplySchemaToGra
     }
 
     private static void checkProtection(Graph graph, Request request) {
-        if (!request.administers() && graph.branch(Branch.MAIN).rules().isProtected()) {
+        Branch.Rules rules = graph.branch(Branch.MAIN).rules();
+        if (rules.approvals() > 0) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The branch main needs approvals: change the schema on another branch, and open a review of it");
+        }
+        if (!request.administers() && rules.isProtected()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The branch main is protected: this needs the right to administer");

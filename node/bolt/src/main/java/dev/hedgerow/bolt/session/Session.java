@@ -282,7 +282,7 @@ public final class Session implements Runnable {
 
     private void logOn(Login given) {
         password = given.password().map(_ -> given);
-        Login user = renewed(given);
+        Login user = inSession().orElse(given);
         account.belongTo(principal(user));
         login = user;
         wire.omitElementIds(user.isLegacy());
@@ -290,10 +290,14 @@ public final class Session implements Runnable {
 
     /** The session for a password expires, but a connection that has sent one does not. */
     private Login renewed(Login user) {
+        return password.isEmpty() || context.core().accessTokens().isValid(user.token())
+                ? user
+                : inSession().orElse(user);
+    }
+
+    private Optional<Login> inSession() {
         return password.map(given ->
-                        given.inSession(
-                                context.core().signIns().shared(given.password().orElseThrow())))
-                .orElse(user);
+                given.inSession(context.core().signIns().shared(given.password().orElseThrow())));
     }
 
     private Principal principal(Login user) {

@@ -19,6 +19,7 @@ import dev.hedgerow.http.Reservation;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.session.BrowserSessions;
 import java.io.InputStream;
@@ -140,7 +141,9 @@ public final class RestContext {
                         .announce(
                                 caller,
                                 right.action(),
-                                endpoint.path().contains("{graph}") ? call.parameter("graph") : "",
+                                endpoint.path().contains("{graph}")
+                                        ? name(caller, call.parameter("graph"))
+                                        : "",
                                 call.toString());
             }
             principal = Optional.of(caller);
@@ -159,6 +162,17 @@ public final class RestContext {
     /** {@link #caller} that accepts a token which is limited to stored queries. */
     public Principal anyCaller(HttpCall call) {
         return admitted(call, authenticated(call, true));
+    }
+
+    private String name(Principal caller, String graph) {
+        try {
+            return GraphId.matches(graph)
+                    ? core().authorizer().entry(caller, Privilege.READ, "use a graph", graph).name()
+                    : graph;
+        } catch (HedgerowException _) {
+            // the use case reports it
+            return graph;
+        }
     }
 
     private Principal admitted(HttpCall call, Principal principal) {

@@ -47,10 +47,10 @@ public final class BrowserSessions {
     private final Environment environment;
     private final Supplier<Core> core;
     private final OneTimeCodes codes;
-    private final Quota calls = new Quota("browsers that sign in", CALLS_MAX, BYTES_MAX);
+    private final Quota calls = new Quota("the address", CALLS_MAX, BYTES_MAX);
 
     /** These wait for hashing or a provider, and must not hold up the others. */
-    private final Quota slowCalls = new Quota("users who sign in", 2 * CALLS_MAX, BYTES_MAX);
+    private final Quota slowCalls = new Quota("the address", 2 * CALLS_MAX, BYTES_MAX);
 
     private volatile String cookie = "";
 
@@ -99,7 +99,7 @@ public final class BrowserSessions {
     }
 
     private <Q, A> A ask(HttpCall call, CellLink.Method<Q, A> method, Q request) {
-        call.chargeTo(method.equals(SignIns.END) ? slowCalls : calls, "");
+        call.chargeTo(method.equals(SignIns.END) ? slowCalls : calls, call.peer().orElse(""));
         return core.get().signIns().call(method, request);
     }
 
@@ -130,7 +130,7 @@ public final class BrowserSessions {
     }
 
     private Reply signIn(HttpCall call) {
-        call.allowQueryParameters().chargeTo(slowCalls, "");
+        call.allowQueryParameters().chargeTo(slowCalls, call.peer().orElse(""));
         var body = call.body(dev.hedgerow.api.SignIn.Credentials.class);
         AccessTokens.Session session = withPassword(call, body.user(), body.password());
         return Reply.json(
@@ -183,7 +183,7 @@ public final class BrowserSessions {
     }
 
     private Reply begin(HttpCall call) {
-        call.allowQueryParameters().chargeTo(calls, "");
+        call.allowQueryParameters().chargeTo(calls, call.peer().orElse(""));
         if (call.header(ORIGIN).filter(site -> !site.equals(SAME)).isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN, "Only the console itself can sign a browser in");

@@ -2429,7 +2429,7 @@ components:
       description: "A request to change a user."
       type: object
       properties:
-        password: {type: string, description: "A new one, which ends the user's sessions"}
+        password: {type: string, description: "A new one, which ends the user's sessions and tokens"}
         disabled: {type: boolean, description: "True ends all sessions and tokens of the user, and refuses sign-ins"}
       additionalProperties: false
     ChangeView:

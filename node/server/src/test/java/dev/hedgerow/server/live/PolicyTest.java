@@ -338,6 +338,72 @@ rules:
     }
 
     @Test
+    void ruleForAllGraphsIsNoneForTheFleetAndATokenRenamesNothing() {
+        post(server.token(), "", "name", "g");
+        String mia = user("mia");
+        server.policy("rules: [{id: a, user: mia, graphs: ['*'], actions: [write]}]");
+        assertThat(server.ask(mia, "GET", "/v1/cells", null).code()).isEqualTo("forbidden");
+        server.policy("rules: [{id: a, user: mia, graphs: ['*'], actions: [administer]}]");
+        String robin =
+                server.ask(
+                                mia,
+                                "POST",
+                                "/v1/tokens",
+                                Map.of("name", "robin", "right", "write", "validSeconds", 600))
+                        .text("token");
+        assertThat(post(robin, "/g/rename", "name", "h").code()).isEqualTo("forbidden");
+        assertThat(post(mia, "/g/rename", "name", "h").status()).isEqualTo(200);
+    }
+
+    @Test
+    void neitherAMigrationOfManyGraphsNorAnOwnValueGetsPastApprovals() {
+        server.towns("g");
+        String mia = user("mia");
+        server.policy("rules: [{id: a, user: mia, graphs: [g], actions: [approve]}]");
+        server.cypher(server.token(), "g", "main", "MATCH (t:Town {code: 'A'}) SET t.people = 1");
+        String review =
+                propose(
+                        server.token(),
+                        "g",
+                        "x",
+                        "main",
+                        "MATCH (t:Town {code: 'A'}) SET t.people = 2");
+        server.cypher(server.token(), "g", "main", "MATCH (t:Town {code: 'A'}) SET t.people = 3");
+        protect("g", 1);
+        JsonNode conflict =
+                server.get("/v1/graphs" + review + "/conflicts").json().at("/conflicts/0");
+        Answer decided =
+                server.ask(
+                        mia,
+                        "PUT",
+                        "/v1/graphs" + review + "/resolutions",
+                        Map.of(
+                                "resolutions",
+                                List.of(
+                                        Map.of(
+                                                "conflict",
+                                                conflict.at("/conflict/id").asString(),
+                                                "digest",
+                                                conflict.get("digest").asString(),
+                                                "value",
+                                                999))));
+        assertThat(decided.status()).as(decided.body()).isEqualTo(200);
+        assertThat(post(mia, review + "/approve").text("detail")).contains("is an author");
+        server.ended(
+                server.post(
+                                "/v1/schema/apply",
+                                Map.of(
+                                        "graphs",
+                                        "g",
+                                        "schema",
+                                        LiveServer.TOWNS + "node More { code: String @key }"))
+                        .text("id"));
+        assertThat(server.get("/v1/graphs/g/schema").body())
+                .contains("Town")
+                .doesNotContain("More");
+    }
+
+    @Test
     void grantToRunHoldsOnlyForTheTextOnMain() {
         post(server.token(), "", "name", "g");
         String mia = user("mia");

@@ -4,6 +4,7 @@ import static dev.hedgerow.server.live.BoltDrivers.code;
 import static dev.hedgerow.server.live.BoltDrivers.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -13,6 +14,7 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +39,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.neo4j.driver.AuthTokens;
 import org.neo4j.driver.Driver;
+import org.neo4j.driver.GraphDatabase;
 import org.neo4j.driver.Session;
 import org.neo4j.driver.Transaction;
 
@@ -144,7 +149,9 @@ final class SignInTest {
                                 .map(name ->
                                         server.post("/v1/tokens", Map.of("name", name)).code()))
                 .containsOnly("already_exists");
+        String before = provider.jwt("mia");
         server.delete("/v1/users/mia");
+        assertThat(self(before).status()).isEqualTo(401);
         assertThat(server.post("/v1/users", Map.of("name", "mia", "password", PASSWORD)).code())
                 .isEqualTo("already_exists");
         assertThat(server.audit(""))
@@ -423,6 +430,52 @@ final class SignInTest {
                         Stream.of("/v1/audit", "/v1/queries/slow", "/v1/graphs/g/commits")
                                 .map(server::get))
                 .allMatch(answer -> answer.status() == 200 && !answer.body().contains(PASSWORD));
+    }
+
+    @Test
+    @LongTier
+    void logonOfAPoolIsNoWayAroundTheBackOff() {
+        server.post("/v1/users", Map.of("name", "mia", "password", PASSWORD));
+        int port = server.openBolt(BoltLimits.DEFAULT);
+        Driver pool = drivers.connect(port, "mia", PASSWORD);
+        pool.verifyConnectivity();
+        Function<String, Throwable> logOn =
+                password -> {
+                    try (Driver once =
+                            GraphDatabase.driver(
+                                    "bolt://127.0.0.1:" + port,
+                                    AuthTokens.basic("mia", password))) {
+                        return catchThrowable(once::verifyConnectivity);
+                    }
+                };
+        // until the wait is long enough for a slow machine
+        while (!String.valueOf(logOn.apply("wrong").getMessage())
+                .matches(".* in ([2-9]|[0-9]{2,}) s")) {
+            Thread.onSpinWait();
+        }
+        assertThat(logOn.apply(PASSWORD)).hasMessageContaining("Too many");
+    }
+
+    @Test
+    void allTokensOfAUserShareOneQuotaAndOldGroupsDoNotReturn() {
+        server.policy(ALL);
+        Date earlier = Date.from(server.environment().clock().instant().minusSeconds(60));
+        String mia = provider.jwt("mia");
+        String owned =
+                server.ask(mia, "POST", "/v1/tokens", Map.of("name", "robin", "validSeconds", 600))
+                        .text("token");
+        assertThat(
+                        Stream.of(mia, owned, provider.ofAgent("mia", "graphs:read"))
+                                .map(each ->
+                                        server.node()
+                                                .core()
+                                                .accessTokens()
+                                                .anyCaller(each, "")
+                                                .account())
+                                .distinct())
+                .hasSize(1);
+        self(ForgedProvider.signed(provider.claims("mia", "staff").issueTime(earlier)));
+        assertThat(self(owned).json().get("grants")).isEmpty();
     }
 
     @Test
