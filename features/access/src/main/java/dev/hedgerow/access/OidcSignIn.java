@@ -29,7 +29,6 @@ import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
-import dev.hedgerow.access.Providers.Provider;
 import dev.hedgerow.api.SignIn;
 import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.AccessLevel;
@@ -106,7 +105,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                 Failure.UNAUTHENTICATED, "The JWT is not valid here: %.300s".formatted(reason));
     }
 
-    private JWSKeySelector<SecurityContext> keys(Provider provider) {
+    private JWSKeySelector<SecurityContext> keys(Providers.Provider provider) {
         return new JWSVerificationKeySelector<>(ALGORITHMS, providers.keys(provider));
     }
 
@@ -114,7 +113,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         try {
             SignedJWT jwt = SignedJWT.parse(given.text().length() > JWT_MAX ? "" : given.text());
             String issuer = Objects.toString(jwt.getJWTClaimsSet().getIssuer(), "");
-            Provider provider =
+            Providers.Provider provider =
                     core.store()
                             .transact(tx -> Providers.byIssuer(tx, issuer))
                             .orElseThrow(() -> invalid("no tenant has its issuer"));
@@ -140,7 +139,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         }
     }
 
-    private JWTClaimsSet claims(Provider provider, SignedJWT jwt) throws ParseException {
+    private JWTClaimsSet claims(Providers.Provider provider, SignedJWT jwt) throws ParseException {
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWSKeySelector(keys(provider));
         processor.setJWSTypeVerifier(
@@ -194,7 +193,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         return scopes.contains(SignIns.SCOPES.getLast()) ? AccessLevel.WRITE : AccessLevel.READ;
     }
 
-    private static List<String> groups(Provider provider, JWTClaimsSet claims) {
+    private static List<String> groups(Providers.Provider provider, JWTClaimsSet claims) {
         Object given = claims.getClaim(provider.settings().groupsClaim().orElseThrow());
         List<String> groups =
                 (given instanceof List<?> list ? list.stream() : Stream.ofNullable(given))
@@ -209,7 +208,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
     }
 
     private AccessTokens.Session session(
-            Provider provider,
+            Providers.Provider provider,
             JWTClaimsSet claims,
             String secret,
             Accounts.Purpose purpose,
@@ -239,7 +238,8 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
     }
 
     /** The first sign-in creates the user. Its name then stays, whatever the provider calls it. */
-    private User user(Transaction tx, Provider provider, JWTClaimsSet claims, String address) {
+    private User user(
+            Transaction tx, Providers.Provider provider, JWTClaimsSet claims, String address) {
         String tenant = provider.tenant();
         Key subject =
                 Accounts.SERVICE.key(
@@ -302,7 +302,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
      * The authorization code flow with PKCE. No node remembers it: the browser keeps its secrets.
      */
     private SignIns.Flow begin(String tenant) {
-        Provider provider = providers.require(tenant);
+        Providers.Provider provider = providers.require(tenant);
         var state = new State();
         var nonce = new Nonce();
         var verifier = new CodeVerifier();
@@ -328,7 +328,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
             throw failed("this browser has not begun it in the last ten minutes");
         }
         String[] secrets = callback.secrets().split(":", -1);
-        Provider provider = providers.require(secrets[0]);
+        Providers.Provider provider = providers.require(secrets[0]);
         var client = new ClientID(provider.settings().clientId());
         var issuer = new Issuer(provider.issuer());
         try {

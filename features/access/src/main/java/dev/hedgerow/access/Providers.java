@@ -116,8 +116,11 @@ final class Providers {
     }
 
     Provider require(String tenant) {
-        return core.store()
-                .transact(tx -> find(tx, tenant))
+        return core.store().transact(tx -> require(tx, tenant));
+    }
+
+    private static Provider require(Reader reader, String tenant) {
+        return find(reader, tenant)
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
@@ -241,20 +244,30 @@ final class Providers {
     }
 
     private SignIn.Provider delete(Call call, String tenant) {
-        Provider old = require(call, tenant);
-        return core.store()
-                .transact(tx -> {
-                    find(tx, tenant).ifPresent(present -> tx.delete(ofIssuer(present.issuer())));
-                    tx.delete(key(tenant));
-                    core.audit()
-                            .record(
-                                    tx,
-                                    call.principal(),
-                                    "remove the identity provider",
-                                    "",
-                                    tenant,
-                                    old.issuer());
-                    return old.settings();
-                });
+        core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, MANAGE);
+        return JsonMapper.shared()
+                .readValue(
+                        core.once()
+                                .execute(
+                                        call.principal(),
+                                        call.key(),
+                                        "delete oidc " + tenant,
+                                        tx -> {
+                                            Provider old = require(tx, tenant);
+                                            tx.delete(ofIssuer(old.issuer()));
+                                            tx.delete(key(tenant));
+                                            core.audit()
+                                                    .record(
+                                                            tx,
+                                                            call.principal(),
+                                                            "remove the identity provider",
+                                                            "",
+                                                            tenant,
+                                                            old.issuer());
+                                            return JsonMapper.shared()
+                                                    .writeValueAsString(old.settings());
+                                        })
+                                .text(),
+                        SignIn.Provider.class);
     }
 }

@@ -96,7 +96,7 @@ final class UserRoutes {
                                                 call.principal().actor(),
                                                 List.of(body.current(), body.password()),
                                                 Optional.empty()))
-                        .admittingLimitedTokens());
+                        .forPersonsAndAdministrators("change a password"));
     }
 
     private Changed answer(

@@ -105,10 +105,9 @@ public interface UserEndpoints {
      */
     Endpoint<AccessEndpoints.OfTenant, SignIn.Provider> DELETE_OIDC =
             Endpoint.delete(
-                            "/v1/tenants/{tenant}/oidc",
-                            AccessEndpoints.OfTenant.class,
-                            SignIn.Provider.class)
-                    .withoutKey();
+                    "/v1/tenants/{tenant}/oidc",
+                    AccessEndpoints.OfTenant.class,
+                    SignIn.Provider.class);
 
     /** Lists the tenant's audit log of all cells, oldest first. */
     Endpoint<ListAuditRequest, AuditEntry.Page> LIST_AUDIT =

@@ -176,6 +176,13 @@ public final class Authorizer {
         require(principal, grant -> grant.has(needed), new Refusal(needed, what, "", ""));
     }
 
+    /** Refuses a token that only reads, before the object is known that tells the privilege. */
+    public void checkChanges(Principal principal, String what) {
+        if (!mayChange(principal)) {
+            check(principal, Privilege.WRITE, what);
+        }
+    }
+
     /** Refuses a caller who can do nothing but run stored queries. */
     public static void checkUnlimited(Principal principal) {
         if (has(principal, Privilege.RUN) && !has(principal, Privilege.READ)) {

@@ -156,6 +156,7 @@ public final class OperationUseCases {
     public dev.hedgerow.api.Operation cancel(
             Principal principal, OperationId id, Optional<String> key) {
 
+        authorizer.checkChanges(principal, CANCEL);
         Operation operation = require(principal, id);
         checkStart(principal, CANCEL, operation);
         if (operation.kind().equals(Erase.KIND) && !operation.state().ended()) {
@@ -178,6 +179,7 @@ public final class OperationUseCases {
     public dev.hedgerow.api.Operation retry(
             Principal principal, OperationId id, Optional<String> key) {
 
+        authorizer.checkChanges(principal, RETRY);
         checkStart(principal, RETRY, require(principal, id));
         var origin = principal.origin();
         String made =

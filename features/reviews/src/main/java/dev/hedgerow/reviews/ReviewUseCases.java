@@ -482,6 +482,7 @@ public final class ReviewUseCases {
             String id,
             Action action,
             BiFunction<Transaction, Changed, Review> change) {
+        authorizer.checkChanges(principal, action.name());
         Graph open = authorizer.graph(principal, Privilege.READ, action.name(), graph);
         var keys = once.of(open.id());
         keys.execute(

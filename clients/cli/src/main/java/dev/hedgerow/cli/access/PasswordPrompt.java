@@ -7,29 +7,30 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads passwords from the terminal without an echo, or else as lines of standard input. An
  * argument would be in the list of processes.
  */
 final class PasswordPrompt {
-    private final @Nullable Console console = System.console();
+    private final Optional<Console> console =
+            Optional.ofNullable(System.console()).filter(Console::isTerminal);
     private final BufferedReader lines =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 
     String read(String title) throws IOException {
         Optional<String> typed =
-                console == null
+                console.isEmpty()
                         ? Optional.ofNullable(lines.readLine())
-                        : Optional.ofNullable(console.readPassword("%s: ", title)).map(String::new);
+                        : Optional.ofNullable(console.get().readPassword("%s: ", title))
+                                .map(String::new);
         return typed.orElseThrow(
                 () -> UsageErrors.of("Type the password, or send it as a line on standard input"));
     }
 
     String readNew() throws IOException {
         String first = read("New password");
-        if (console != null && !read("Again").equals(first)) {
+        if (console.isPresent() && !read("Again").equals(first)) {
             throw UsageErrors.of("The passwords differ; nothing was changed");
         }
         return first;

@@ -127,7 +127,7 @@ final class JsonInput {
 
     /** Reads the value that begins with the current token. */
     private static @Nullable Object value(JsonParser parser, Budget budget) {
-        switch (parser.currentToken()) {
+        return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var map = new MapValue();
                 for (String name = parser.nextName(); name != null; name = parser.nextName()) {
@@ -135,28 +135,18 @@ final class JsonInput {
                     parser.nextToken();
                     map.put(name, value(parser, budget), budget);
                 }
-                return map;
+                yield map;
             }
             case START_ARRAY -> {
                 parser.nextToken();
-                return elements(parser, budget);
+                yield elements(parser, budget);
             }
-            case VALUE_NUMBER_INT -> {
-                return parser.getLongValue();
-            }
-            case VALUE_NUMBER_FLOAT -> {
-                return parser.getDoubleValue();
-            }
-            case VALUE_TRUE, VALUE_FALSE -> {
-                return parser.getBooleanValue();
-            }
-            case VALUE_STRING -> {
-                return parser.getString();
-            }
-            default -> {
-                return null;
-            }
-        }
+            case VALUE_NUMBER_INT -> parser.getLongValue();
+            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+            case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+            case VALUE_STRING -> parser.getString();
+            default -> null;
+        };
     }
 
     /** Reads the rest of an array, from the current token. */

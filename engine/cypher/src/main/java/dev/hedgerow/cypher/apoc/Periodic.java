@@ -210,7 +210,7 @@ final class Periodic {
     }
 
     private void commit(String action) {
-        var values = new HashMap<>(parameters);
+        var values = new HashMap<String, @Nullable Object>(parameters);
         values.put("_batch", List.copyOf(rows));
         values.put("_count", total);
         String text = withRows(action, values);
@@ -274,7 +274,7 @@ final class Periodic {
         BatchRunner batching = BatchRunner.of(call.execution());
         Clock clock = call.execution().context().clock();
         long begun = clock.nanos();
-        var values = new HashMap<>(detached(call, call.map(1)));
+        var values = new HashMap<String, @Nullable Object>(detached(call, call.map(1)));
         long updates = 0;
         for (long executions = 0; ; executions++) {
             values.put("_count", executions);

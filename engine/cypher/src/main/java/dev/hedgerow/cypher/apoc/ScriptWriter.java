@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -128,7 +129,7 @@ final class ScriptWriter {
                                                     ValueTypes.name(value)
                                                             .replace("ZONED ", "")
                                                             .replace(" ", "")),
-                                            ValueFormat.of(value)));
+                                            ValueFormat.of(Objects.requireNonNull(value))));
             // the strings, numbers and arrays of JSON are literals of Cypher
             case null, default -> new JsonOutput(out).write(value);
         }

@@ -54,7 +54,7 @@ final class StringParts {
 
     private static @Nullable Object indexOf(CallContext context, @Nullable Object[] arguments) {
         if (arguments[0] == null || arguments[1] == null) {
-            return arguments[0] == null ? null : (Object) (-1L);
+            return arguments[0] == null ? null : Long.valueOf(-1);
         }
         String input = text(NAME, arguments[0]);
         long to = optional(Long.class, NAME, arguments, 3, -1L);

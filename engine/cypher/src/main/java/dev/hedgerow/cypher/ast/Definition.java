@@ -70,10 +70,13 @@ public record Definition(
 
     private static String password(
             Expression given, Map<String, ? extends @Nullable Object> parameters) {
-        if ((given instanceof Expression.Parameter parameter
-                        ? parameters.get(parameter.name())
-                        : ((Expression.Literal) given).value())
-                instanceof String text) {
+        Object value =
+                switch (given) {
+                    case Expression.Parameter parameter -> parameters.get(parameter.name());
+                    case Expression.Literal literal -> literal.value();
+                    default -> null;
+                };
+        if (value instanceof String text) {
             return text;
         }
         throw CypherError.INVALID_ARGUMENT_VALUE.of(

@@ -39,12 +39,12 @@ public final class BatchedQuery {
     private final PreparedQuery last;
 
     /** A part that commits, and returns the detached rows for the next one. */
-    private sealed interface Step permits Stage, ProcedureStage {}
+    sealed interface Step permits Stage, ProcedureStage {}
 
     /**
      * @param input the clauses up to a procedure that commits by itself, and its call
      */
-    private record ProcedureStage(PreparedQuery input, PreparedQuery reader, PreparedQuery writer)
+    record ProcedureStage(PreparedQuery input, PreparedQuery reader, PreparedQuery writer)
             implements Step {}
 
     /**

@@ -134,6 +134,7 @@ public final class RestContext {
             Route.Right right = route.right().orElseThrow();
             if (right.level() != Privilege.RUN
                     && !(right.exemptsPersons() && caller.kind() == Principal.Kind.PERSON)) {
+                Authorizer.checkUnlimited(caller);
                 core().authorizer().check(caller, right.level(), right.action());
             }
             if (route.isAnnounced()) {

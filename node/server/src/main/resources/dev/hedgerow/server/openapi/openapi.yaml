@@ -1861,6 +1861,7 @@ paths:
       description: "Removes the identity provider of a tenant. Sessions last until they expire. This is for the operator."
       parameters:
         - {name: tenant, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/OidcProvider"}}}}
         default: {$ref: "#/components/responses/problem"}

@@ -33,7 +33,7 @@ final class GraphPartsTest {
      * schedules, the registry's and the catalog's memory of its id.
      */
     private static final Pattern MAY_STAY =
-            Pattern.compile("([1-7]|30)\\[.*|16\\[(?!(8|12), ).*|18\\[graph, .*");
+            Pattern.compile("20\\[audit.*|" + "([1-7]|30)\\[.*|16\\[(?!(8|12), ).*|18\\[graph, .*");
 
     /** A program turns it off, which other tests of this process would notice. */
     private static final Logger LOG = Logger.getLogger("dev.hedgerow");

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,17 @@ import tools.jackson.databind.node.ObjectNode;
 /** Every write with an idempotency key happens once, and a repetition gets the same response. */
 @Timeout(300)
 class IdempotencyTest {
+    /** They need a user and a provider, and so have a test of their own. */
+    private static final List<String> OF_USERS =
+            List.of(
+                    "POST /v1/graphs/{graph}/reviews/{review}/approve",
+                    "POST /v1/users",
+                    "PUT /v1/users/{user}",
+                    "DELETE /v1/users/{user}",
+                    "PUT /v1/tenants/{tenant}/oidc",
+                    "DELETE /v1/tenants/{tenant}/oidc",
+                    "POST /v1/policy");
+
     @TempDir Path folder;
     private LiveServer server;
 
@@ -452,6 +464,7 @@ class IdempotencyTest {
                 .filter(route -> !ReadOnly.ROUTES.contains(route.path()))
                 .filter(route -> !ReadOnly.REPEATABLE.contains(route.path()))
                 .forEach(route -> routes.add(route.method() + " " + route.path()));
+        routes.removeAll(OF_USERS);
         assertThat(new TreeSet<>(writes.keySet())).as("writes that are tried").isEqualTo(routes);
 
         writes.forEach((route, write) -> {
@@ -474,6 +487,60 @@ class IdempotencyTest {
         assertThat(server.get("/v1/graphs/made").status()).isEqualTo(200);
         assertThat(server.get("/v1/graphs/spare").status()).isEqualTo(200);
         assertThat(server.get("/v1/graphs/other").status()).isEqualTo(404);
+    }
+
+    @Test
+    void writeOfAUserOrProviderRepeatedWithItsKeyHappensOnce(@TempDir Path own) throws IOException {
+        try (var provider = new ForgedProvider();
+                var node = provider.node(own)) {
+            String mia = provider.jwt("mia", "staff");
+            node.policy(
+                    "rules: [{id: a, group: 'oidc:staff', graphs: ['*'], actions: [administer]}]");
+            node.towns("g");
+            node.post("/v1/graphs/g/branches", Map.of("name", "x"));
+            String review = node.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
+            List<Object> bodies =
+                    List.of(
+                            Map.of(),
+                            Map.of("name", "noor", "password", "12345678"),
+                            Map.of("disabled", true),
+                            "",
+                            node.get("/v1/tenants/default/oidc").body(),
+                            "",
+                            Map.of("text", node.get("/v1/policy").text("text")));
+            assertThat(node.ask(mia, "GET", "/v1/tokens/self", null).status()).isEqualTo(200);
+            for (int i = 0; i < OF_USERS.size(); i++) {
+                String[] route =
+                        OF_USERS.get(i)
+                                .replace("{graph}", "g")
+                                .replace("{review}", review)
+                                .replace("{user}", "noor")
+                                .replace("{tenant}", "default")
+                                .split(" ", 2);
+                Supplier<Integer> entries =
+                        () ->
+                                (int)
+                                        node.audit("").stream()
+                                                .filter(each ->
+                                                        each.startsWith("mia|")
+                                                                && !each.contains("sign in"))
+                                                .count();
+                int before = entries.get();
+                for (int again = 0; again < 2; again++) {
+                    assertThat(
+                                    node.ask(
+                                                    mia,
+                                                    route[0],
+                                                    route[1],
+                                                    bodies.get(i),
+                                                    Map.of("Idempotency-Key", "k" + i))
+                                            .status())
+                            .as(route[1])
+                            .isBetween(200, 201);
+                }
+                assertThat(entries.get()).as(route[1]).isEqualTo(before + 1);
+            }
+        }
     }
 
     /** Waits for the end of an operation, because its state changes between two responses. */

@@ -60,7 +60,8 @@ final class MovesTest {
      */
     private static final Pattern OF_THE_CELL =
             Pattern.compile(
-                    "([1-7]|17|21|30|31)\\[.*|16\\[(?!(8|12), .*gr_).*|18\\[(graph|released), .*|32\\[unused, .*");
+                    "20\\[audit.*|"
+                            + "([1-7]|17|21|30|31)\\[.*|16\\[(?!(8|12), .*gr_).*|18\\[(graph|released), .*|32\\[unused, .*");
 
     @TempDir Path folder;
     private LiveFleet fleet;

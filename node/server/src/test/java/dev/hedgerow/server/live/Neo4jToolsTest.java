@@ -376,7 +376,7 @@ final class Neo4jToolsTest {
                         "use hedgerow.algo.pageRank")
                 .forEach((cypher, words) ->
                         assertThatThrownBy(() -> rows(admin, cypher)).hasMessageContaining(words));
-        assertThat(code(() -> rows(admin, "CREATE OR REPLACE USER a SET PASSWORD 'b'")))
+        assertThat(code(() -> rows(admin, "CREATE OR REPLACE ROLE a")))
                 .isEqualTo("ClientError.Statement.UnsupportedAdministrationCommand");
     }
 

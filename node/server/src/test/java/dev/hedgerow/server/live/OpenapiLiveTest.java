@@ -209,6 +209,7 @@ class OpenapiLiveTest {
             automation();
             sources();
             access();
+            users();
             node();
             failures();
             removal();
@@ -497,6 +498,60 @@ class OpenapiLiveTest {
                     server.post("/v1/tables/DescribeTable", Map.of("TableName", "none")));
         }
 
+        private void users() {
+            try (var provider = new ForgedProvider();
+                    var node = provider.node(server.data().resolveSibling("users"))) {
+                String oidc = "/v1/tenants/default/oidc";
+                JsonNode settings = recorded("showOidc", node.get(oidc)).json();
+                recorded("setOidc", node.ask(node.token(), "PUT", oidc, settings.toString()));
+                recorded("showSignIn", node.get("/v1/sign-in"));
+                recorded(
+                        "createUser",
+                        node.post("/v1/users", Map.of("name", "mia", "password", "12345678")));
+                String mia =
+                        recorded(
+                                        "signIn",
+                                        node.post(
+                                                "/v1/sign-in",
+                                                Map.of("user", "mia", "password", "12345678")))
+                                .text("token");
+                recorded(
+                        "applyPolicy",
+                        node.post(
+                                "/v1/policy",
+                                Map.of(
+                                        "text",
+                                        "rules: [{id: a, user: mia, graphs: [g], actions: [approve]}]")));
+                recorded("showPolicy", node.get("/v1/policy"));
+                recorded("showOwnToken", node.ask(mia, "GET", "/v1/tokens/self", null));
+                recorded(
+                        "explainPolicy",
+                        node.get("/v1/policy/explanation?user=mia&action=read&graph=g"));
+                node.towns("g");
+                node.post("/v1/graphs/g/branches", Map.of("name", "x"));
+                String review = node.post("/v1/graphs/g/reviews", Map.of("from", "x")).text("id");
+                recorded(
+                        "approveReview",
+                        node.ask(
+                                mia,
+                                "POST",
+                                "/v1/graphs/g/reviews/%s/approve".formatted(review),
+                                Map.of()));
+                recorded(
+                        "changePassword",
+                        node.post("/v1/password", Map.of("current", "a", "password", "b")));
+                recorded(
+                        "changeUser",
+                        node.ask(node.token(), "PUT", "/v1/users/mia", Map.of("disabled", true)));
+                recorded("listUsers", node.get("/v1/users"));
+                recorded("deleteUser", node.delete("/v1/users/mia"));
+                recorded("deleteOidc", node.delete(oidc));
+                recorded("listAudit", node.get("/v1/audit"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
         private void fleet() {
             recorded("explainPlacement", server.get("/v1/allocations/next?zone=mars"));
             recorded(
@@ -575,6 +630,7 @@ class OpenapiLiveTest {
             recorded("consoleTables", server.get("/tables"));
             recorded("consoleTable", server.get("/tables/x"));
             recorded("consoleAccess", server.get("/access"));
+            recorded("consoleAudit", server.get("/audit"));
             recorded("consoleGraph", server.get("/g/tour"));
             recorded("consoleView", server.get("/g/tour/query"));
             recorded("consoleItem", server.get("/g/tour/reviews/1"));

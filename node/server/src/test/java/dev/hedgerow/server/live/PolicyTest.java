@@ -384,7 +384,7 @@ rules:
                                                 "conflict",
                                                 conflict.at("/conflict/id").asString(),
                                                 "digest",
-                                                conflict.get("digest").asString(),
+                                                conflict.at("/conflict/digest").asString(),
                                                 "value",
                                                 999))));
         assertThat(decided.status()).as(decided.body()).isEqualTo(200);

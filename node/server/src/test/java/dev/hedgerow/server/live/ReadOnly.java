@@ -27,7 +27,8 @@ final class ReadOnly {
                     "/v1/moves/plan",
                     "/v1/graphs/{graph}/wake",
                     "/v1/cluster/join",
-                    "/v1/session");
+                    "/v1/session",
+                    "/v1/sign-in");
 
     /** They need no idempotency key, because a repetition has the same effect. */
     static final Set<String> REPEATABLE =
@@ -37,6 +38,7 @@ final class ReadOnly {
                     "/v1/graphs/{graph}/schedules/{name}/pause",
                     "/v1/graphs/{graph}/schedules/{name}/resume",
                     "/v1/webhooks/{name}",
+                    "/v1/password",
                     "/v1/imports/{import}",
                     "/v1/imports/{import}/files/{file}",
                     "/v1/imports/{import}/proposal",
