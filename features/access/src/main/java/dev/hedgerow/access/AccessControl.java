@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The feature of users, policies, identity providers and the audit log. */
+/** The feature of tenants, tokens, users, policies, identity providers and the audit log. */
 public final class AccessControl implements Feature {
     private static final Duration FLUSH = Duration.ofMinutes(1);
 
@@ -39,6 +39,7 @@ public final class AccessControl implements Feature {
         routes =
                 Feature.join(
                         Stream.of(
+                                new TokenRoutes(new TokenUseCases(core)).routes(),
                                 new UserRoutes(core, accounts).routes(),
                                 new PolicyRoutes(core).routes(),
                                 providers.routes(),

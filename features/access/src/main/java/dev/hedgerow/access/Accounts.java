@@ -217,21 +217,24 @@ final class Accounts {
                         user.name(),
                         purpose.groups());
         AccessTokens tokens = core.accessTokens();
-        tokens.putSession(
-                tx,
-                secret,
-                user.id(),
-                new AccessToken(
-                        tokens.newId(),
-                        isAgent ? purpose.client() : "",
-                        tenant,
-                        purpose.agent().orElse(AccessLevel.ADMINISTER),
-                        scope,
-                        user.name(),
-                        now(),
-                        Optional.of(purpose.expires()),
-                        purpose.client().isEmpty() ? user.id() : user.id() + "/" + purpose.client(),
-                        Optional.of(owner)));
+        tokens.sessions()
+                .put(
+                        tx,
+                        secret,
+                        user.id(),
+                        new AccessToken(
+                                tokens.newId(),
+                                isAgent ? purpose.client() : "",
+                                tenant,
+                                purpose.agent().orElse(AccessLevel.ADMINISTER),
+                                scope,
+                                user.name(),
+                                now(),
+                                Optional.of(purpose.expires()),
+                                purpose.client().isEmpty()
+                                        ? user.id()
+                                        : user.id() + "/" + purpose.client(),
+                                Optional.of(owner)));
         return new AccessTokens.Session(secret, purpose.expires());
     }
 

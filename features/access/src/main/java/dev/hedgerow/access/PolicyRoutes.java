@@ -7,6 +7,7 @@ import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Grant;
 import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Policies;
 import dev.hedgerow.core.Policy;
 import dev.hedgerow.core.Principal;
@@ -158,7 +159,7 @@ record PolicyRoutes(Core core) {
         String what =
                 "%s '%s' on %s@%s"
                         .formatted(user.actor(), request.action(), request.graph(), branch);
-        Optional<String> rule = Authorizer.rule(user, needed, request.graph(), branch);
+        Optional<String> rule = Permissions.rule(user, needed, request.graph(), branch);
         if (rule.isEmpty()) {
             List<String> own = user.grants().stream().map(Grant::rule).toList();
             return new AccessPolicy.Explanation(
@@ -187,7 +188,7 @@ record PolicyRoutes(Core core) {
                             case WRITE, SCHEMA ->
                                     !Authorizer.mayCommit(user, graph.orElseThrow(), branch);
                             case RELEASE ->
-                                    Authorizer.rule(
+                                    Permissions.rule(
                                                     user,
                                                     Privilege.ADMINISTER,
                                                     request.graph(),

@@ -17,7 +17,6 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.SignIns;
-import dev.hedgerow.core.TokenUseCases;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;

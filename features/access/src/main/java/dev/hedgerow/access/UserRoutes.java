@@ -247,7 +247,7 @@ final class UserRoutes {
         }
         tx.put(Accounts.password(user.id()), row);
         tx.put(Accounts.hasPasswords(tenant), Tuple.of());
-        core.accessTokens().endSessions(tx, tenant, user.id(), 0);
+        core.accessTokens().sessions().endOf(tx, tenant, user.id(), 0);
     }
 
     static HedgerowException missing(String name) {

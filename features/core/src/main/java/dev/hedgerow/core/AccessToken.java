@@ -62,7 +62,7 @@ public record AccessToken(
     }
 
     /** The first token of a tenant. */
-    static AccessToken administrator(String id, String tenant, String issuer, Instant now) {
+    public static AccessToken administrator(String id, String tenant, String issuer, Instant now) {
         return new AccessToken(
                 id,
                 "admin",
@@ -81,7 +81,7 @@ public record AccessToken(
     }
 
     /** The name in commits and operations. */
-    String actor() {
+    public String actor() {
         return owner.map(user -> name.isEmpty() ? user.name() : user.name() + Principal.VIA + name)
                 .orElse(name);
     }

@@ -28,23 +28,19 @@ import java.util.stream.StreamSupport;
 /**
  * Bearer tokens. The store contains only their SHA-256. A token has 256 random bits, so looking up
  * its hash reveals nothing to an attacker.
- *
- * <p>A session is the token of a browser, a password or a JWT. It ends with the token or user from
- * which it is derived, at most after a week. Lists of tokens do not contain it.
  */
 public final class AccessTokens {
     /** The tenant of the first token, whose holder operates the node. */
     public static final String TENANT = Access.OPERATOR;
+
+    /** The maximum validity that a request can specify. A token without a limit never expires. */
+    public static final Duration VALID_MAX = Duration.ofDays(3650);
 
     private static final Subspace SERVICE = new Subspace(20, "service");
     private static final String SECRET = "hg_";
     private static final String ID = "to_";
     private static final int BYTES = 32;
     private static final int REVOKED_AT_ONCE = 1_000;
-    private static final Duration SESSION_MAX = Duration.ofDays(7);
-
-    /** Sessions of one token or user. A further one ends the oldest. */
-    private static final int SESSIONS_MAX = 100;
 
     private static final int OWNED_MAX = 100;
 
@@ -72,13 +68,9 @@ public final class AccessTokens {
         }
     }
 
-    private static final CellLink.Method<Principal, Session> BEGIN =
-            new CellLink.Method<>("session.begin", Principal.class, Session.class);
-    private static final CellLink.Method<String, Boolean> END =
-            new CellLink.Method<>("session.end", String.class, Boolean.class);
-
     private final CellLink link;
     private final TokenCache rows;
+    private final Sessions sessions;
     private final Policies policies = new Policies();
     private final AuditLog audit;
     private final Semaphore verifications = new Semaphore(VERIFICATIONS_MAX);
@@ -98,10 +90,11 @@ public final class AccessTokens {
         this.store = store;
         this.environment = environment;
         this.ids = new Ids(environment);
-        if (link.isControl()) {
-            link.serve(BEGIN, this::storeSession);
-            link.serve(END, this::deleteSession);
-        }
+        this.sessions = new Sessions(this, store, link, audit, environment);
+    }
+
+    public Sessions sessions() {
+        return sessions;
     }
 
     /** Whether this cell stores the tokens of its fleet. */
@@ -194,7 +187,7 @@ public final class AccessTokens {
         if (principal.kind() == Principal.Kind.AGENT) {
             throw onlyForMcp();
         }
-        Authorizer.checkUnlimited(principal);
+        AccessTokens.checkUnlimited(principal);
         return principal;
     }
 
@@ -268,7 +261,7 @@ public final class AccessTokens {
                 canRefresh ? Map.of("detail", "TokenExpired") : Map.of());
     }
 
-    private static HedgerowException unauthenticated(String sentence) {
+    static HedgerowException unauthenticated(String sentence) {
         return HedgerowException.of(Failure.UNAUTHENTICATED, sentence);
     }
 
@@ -340,7 +333,7 @@ public final class AccessTokens {
     }
 
     /** The token or session of a caller. */
-    Optional<AccessToken> of(Principal principal) {
+    public Optional<AccessToken> of(Principal principal) {
         return rows.get(key(principal)).map(AccessToken::decode);
     }
 
@@ -388,88 +381,14 @@ public final class AccessTokens {
         return SERVICE.key("access", HexFormat.of().parseHex(principal.credential().hash()));
     }
 
-    /**
-     * Begins a session with the rights of the caller's token.
-     *
-     * @throws HedgerowException UNAUTHENTICATED if the token was revoked meanwhile, or is itself a
-     *     session
-     */
-    public Session beginSession(Principal principal) {
-        return link.call(Cell.CONTROL, BEGIN, principal);
-    }
-
-    private Session storeSession(Principal principal) {
-        String secret = newSecret();
-        Instant now = environment.clock().instant();
-        return store.transact(tx -> {
-            AccessToken token =
-                    find(tx, principal.tenant(), principal.credential().id())
-                            .orElseThrow(() ->
-                                    unauthenticated(
-                                            "A session begins with an access token, and %s is none"
-                                                    .formatted(principal.credential().id())));
-            Instant latest = now.plus(SESSION_MAX);
-            Instant expires = token.expires().filter(latest::isAfter).orElse(latest);
-            putSession(
-                    tx,
-                    secret,
-                    token.id(),
-                    new AccessToken(
-                            newId(),
-                            token.name(),
-                            token.tenant(),
-                            token.right(),
-                            token.scope(),
-                            token.actor(),
-                            now,
-                            Optional.of(expires),
-                            token.account(),
-                            token.owner()));
-            audit.count(AuditLog.Subject.of(principal), "sign in", "", AuditLog.Outcome.DONE);
-            return new Session(secret, expires);
-        });
-    }
-
-    /**
-     * @param parent the id of the token or user with which it ends
-     */
-    public void putSession(Transaction tx, String secret, String parent, AccessToken session) {
-        endSessions(tx, session.tenant(), parent, SESSIONS_MAX - 1);
-        byte[] hash = Digests.sha256(secret);
-        tx.put(SERVICE.key("access", hash), session.encode());
-        tx.put(
-                SERVICE.key("session", session.tenant(), parent, session.id()),
-                Tuple.of(hash, session.expires().orElseThrow().toEpochMilli()));
-    }
-
-    /** Ends the expired sessions of a token or user, and the oldest ones beyond a number. */
-    public void endSessions(Transaction tx, String tenant, String parent, int keep) {
-        int kept = 0;
-        for (Reader.Entry entry :
-                tx.scan(
-                        KeyRange.prefix(SERVICE, Tuple.of("session", tenant, parent)),
-                        SESSIONS_MAX,
-                        Reader.Direction.DESCENDING)) {
-            Key row = SERVICE.key("access", entry.tuple().bytes(0));
-            if (entry.tuple().number(1) <= store.expiryTime().toEpochMilli()) {
-                // the copies in caches have expired too
-                tx.delete(row);
-                tx.delete(entry.key());
-            } else if (++kept > keep) {
-                TokenCache.revoke(tx, row);
-                tx.delete(entry.key());
-            }
-        }
-    }
-
     /** Ends all sessions and tokens of a user. */
     public void endAll(Transaction tx, String tenant, String user) {
-        endSessions(tx, tenant, user, 0);
+        sessions.endOf(tx, tenant, user, 0);
         owned(tx, tenant, user).forEach(each -> remove(tx, each));
     }
 
     /** The tokens of a user, in the order of creation. */
-    List<AccessToken> owned(Reader reader, String tenant, String user) {
+    public List<AccessToken> owned(Reader reader, String tenant, String user) {
         return reader
                 .scan(
                         KeyRange.prefix(SERVICE, Tuple.of("owned", tenant, user)),
@@ -492,24 +411,6 @@ public final class AccessTokens {
                                 .equalsIgnoreCase(name));
     }
 
-    /** Ends a session. Other tokens stay valid. */
-    public void endSession(String secret) {
-        if (link.call(Cell.CONTROL, END, secret)) {
-            rows.follow();
-        }
-    }
-
-    private boolean deleteSession(String secret) {
-        return store.transact(tx -> {
-            Optional<AccessToken> session =
-                    tx.get(key(secret))
-                            .map(entry -> AccessToken.decode(entry.tuple()))
-                            .filter(token -> find(tx, token.tenant(), token.id()).isEmpty());
-            session.ifPresent(_ -> TokenCache.revoke(tx, key(secret)));
-            return session.isPresent();
-        });
-    }
-
     public String newSecret() {
         var secret = new byte[BYTES];
         environment.random().nextBytes(secret);
@@ -520,7 +421,7 @@ public final class AccessTokens {
         return ID + ids.body();
     }
 
-    void put(Transaction tx, String secret, AccessToken token) {
+    public void put(Transaction tx, String secret, AccessToken token) {
         token.owner()
                 .ifPresent(user -> {
                     List<AccessToken> owned = owned(tx, token.tenant(), user.id());
@@ -538,7 +439,7 @@ public final class AccessTokens {
     }
 
     /** The tenant's tokens after the id, in the order of creation. */
-    List<AccessToken> list(String tenant, Optional<String> after, int limit) {
+    public List<AccessToken> list(String tenant, Optional<String> after, int limit) {
         KeyRange all = KeyRange.prefix(SERVICE, Tuple.of("token", tenant));
         KeyRange rest = after.map(id -> all.after(byId(tenant, id))).orElse(all);
         try (var now = store.snapshot()) {
@@ -550,15 +451,15 @@ public final class AccessTokens {
         }
     }
 
-    Optional<AccessToken> find(Reader reader, String tenant, String id) {
+    public Optional<AccessToken> find(Reader reader, String tenant, String id) {
         return reader.get(byId(tenant, id))
                 .flatMap(entry -> reader.get(SERVICE.key("access", entry.tuple().bytes(0))))
                 .map(entry -> AccessToken.decode(entry.tuple()));
     }
 
     /** Revokes the token, and ends its sessions. */
-    void remove(Transaction tx, AccessToken token) {
-        endSessions(tx, token.tenant(), token.id(), 0);
+    public void remove(Transaction tx, AccessToken token) {
+        sessions.endOf(tx, token.tenant(), token.id(), 0);
         token.owner()
                 .ifPresent(user ->
                         tx.delete(SERVICE.key("owned", token.tenant(), user.id(), token.id())));
@@ -573,11 +474,27 @@ public final class AccessTokens {
         return KeyRange.prefix(SERVICE, Tuple.of("access"));
     }
 
-    private static Key key(String secret) {
+    static Key key(String secret) {
         return SERVICE.key("access", Digests.sha256(secret));
     }
 
     private static Key byId(String tenant, String id) {
         return SERVICE.key("token", tenant, id);
+    }
+
+    /** Refuses a caller who can do nothing but run stored queries. */
+    public static void checkUnlimited(Principal principal) {
+        if (Authorizer.has(principal, Privilege.RUN)
+                && !Authorizer.has(principal, Privilege.READ)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
+                            .formatted(principal.actor()),
+                    Map.of(
+                            "actor",
+                            principal.actor(),
+                            "needs",
+                            "a token that is not limited to queries"));
+        }
     }
 }

@@ -11,17 +11,12 @@ import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks whether a caller can access a graph or a function. Every access to a graph passes through
@@ -95,29 +90,7 @@ public final class Authorizer {
         return allows(principal, creating(name));
     }
 
-    /** The stored queries to which the caller is limited on a graph; empty if it may read. */
-    public static Optional<NavigableSet<String>> queries(Principal principal, CatalogEntry graph) {
-        return allows(principal, Privilege.READ, graph)
-                ? Optional.empty()
-                : Optional.of(
-                        Stream.concat(principal.ceiling().stream(), principal.grants().stream())
-                                .flatMap(grant -> grant.queries().stream())
-                                .filter(name ->
-                                        allows(principal.running(name), Privilege.READ, graph))
-                                .collect(Collectors.toCollection(TreeSet::new)));
-    }
-
-    /** Whether a statement of the caller could change something. */
-    public static boolean mayChange(Principal principal) {
-        return principal.kind() == Principal.Kind.PERSON
-                || allows(principal, grant -> grant.level() != AccessLevel.READ);
-    }
-
-    static boolean readsAll(Principal principal) {
-        return allows(principal, grant -> grant.has(Privilege.READ) && grant.hasAllGraphs());
-    }
-
-    private static boolean allows(Principal principal, Predicate<Grant> request) {
+    static boolean allows(Principal principal, Predicate<Grant> request) {
         return principal.allowing(request).isPresent();
     }
 
@@ -135,18 +108,6 @@ public final class Authorizer {
                 grant.rule().isEmpty()
                         ? inTenant(Privilege.CREATE).test(grant)
                         : grant.has(Privilege.CREATE) && grant.includesName(name);
-    }
-
-    /** The id of the first rule that gives a user a privilege on a name, which need not exist. */
-    public static Optional<String> rule(
-            Principal user, Privilege needed, String graph, String branch) {
-        boolean isOfGraph =
-                needed == Privilege.RUN || needed == Privilege.READ || needed == Privilege.CREATE;
-        return user.allowing(grant ->
-                        grant.has(needed)
-                                && grant.includesName(graph)
-                                && (isOfGraph || grant.includesBranch(branch)))
-                .map(Grant::rule);
     }
 
     private void require(Principal principal, Predicate<Grant> request, Refusal otherwise) {
@@ -178,23 +139,8 @@ public final class Authorizer {
 
     /** Refuses a token that only reads, before the object is known that tells the privilege. */
     public void checkChanges(Principal principal, String what) {
-        if (!mayChange(principal)) {
+        if (!Permissions.mayChange(principal)) {
             check(principal, Privilege.WRITE, what);
-        }
-    }
-
-    /** Refuses a caller who can do nothing but run stored queries. */
-    public static void checkUnlimited(Principal principal) {
-        if (has(principal, Privilege.RUN) && !has(principal, Privilege.READ)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
-                            .formatted(principal.actor()),
-                    Map.of(
-                            "actor",
-                            principal.actor(),
-                            "needs",
-                            "a token that is not limited to queries"));
         }
     }
 
@@ -425,23 +371,6 @@ public final class Authorizer {
         return keepsPrivate(principal)
                 && branch.rules().isPrivate()
                 && !branch.actor().equals(principal.actor());
-    }
-
-    /** How the names of the caller's new branches must begin. */
-    public static String branchPrefix(Principal principal, Predicate<Grant> ofGraph) {
-        return Stream.concat(principal.ceiling().stream(), principal.grants().stream())
-                .filter(grant -> grant.has(Privilege.WRITE))
-                .flatMap(grant -> grant.branches().stream())
-                .filter(pattern -> pattern.indexOf('*') == pattern.length() - 1)
-                .map(pattern -> pattern.replace("*", ""))
-                .filter(prefix ->
-                        allows(
-                                principal,
-                                ofGraph.and(grant ->
-                                        grant.has(Privilege.WRITE)
-                                                && grant.includesBranch(prefix + "-"))))
-                .min(Comparator.comparingInt(String::length))
-                .orElse("");
     }
 
     /**

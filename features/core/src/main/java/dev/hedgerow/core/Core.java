@@ -36,7 +36,6 @@ public final class Core {
     private final CypherUseCases cypher;
     private final OpenTransactions transactions;
     private final OperationUseCases operationUseCases;
-    private final TokenUseCases tokens;
     private final StorageUseCases storage;
 
     /**
@@ -99,7 +98,7 @@ public final class Core {
                         () -> cluster.map(_ -> new Ids(environment).body()));
         cypher = new CypherUseCases(engine, authorizer, databases, staleness);
         operationUseCases = new OperationUseCases(engine, authorizer, once);
-        tokens = new TokenUseCases(engine, authorizer, once, accessTokens, locator);
+
         storage =
                 new StorageUseCases(
                         engine,
@@ -217,10 +216,6 @@ public final class Core {
 
     public OperationUseCases operationUseCases() {
         return operationUseCases;
-    }
-
-    public TokenUseCases tokens() {
-        return tokens;
     }
 
     /** Retention, erasure and backups. */

@@ -315,7 +315,7 @@ final class Databases {
 
         @Override
         public String right() {
-            return TokenUseCases.right(principal);
+            return Permissions.right(principal);
         }
 
         @Override

@@ -139,7 +139,7 @@ public final class OperationUseCases {
             return false;
         }
         List<GraphId> graphs = graphs(operation);
-        return Authorizer.readsAll(principal)
+        return Permissions.readsAll(principal)
                 || (!graphs.isEmpty()
                         && graphs.stream()
                                 .allMatch(graphId -> authorizer.includes(principal, graphId)));

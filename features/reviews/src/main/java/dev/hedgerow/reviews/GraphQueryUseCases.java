@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphQueries;
+import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
@@ -68,7 +69,7 @@ final class GraphQueryUseCases {
     public QueryPage list(
             Principal principal, String graph, ViewAddress at, Optional<String> after, int limit) {
         Graph open = authorizer.graph(principal, Privilege.RUN, "list queries", graph);
-        Optional<NavigableSet<String>> allowed = Authorizer.queries(principal, open.entry());
+        Optional<NavigableSet<String>> allowed = Permissions.queries(principal, open.entry());
         try (GraphView view = open.view(readable(principal, allowed, at))) {
             List<SavedQuery> found =
                     allowed.map(names ->
@@ -124,7 +125,7 @@ final class GraphQueryUseCases {
             Optional<ViewAddress> definedAt) {
         Graph open = authorizer.graph(principal, Privilege.RUN, "query", graph);
         GraphQueries.checkName(name);
-        Optional<NavigableSet<String>> allowed = Authorizer.queries(principal, open.entry());
+        Optional<NavigableSet<String>> allowed = Permissions.queries(principal, open.entry());
         if (allowed.filter(names -> !names.contains(name)).isPresent()) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,

@@ -12,8 +12,8 @@ import dev.hedgerow.api.ImportEndpoints.LoadImportRequest;
 import dev.hedgerow.api.ImportEndpoints.OfImport;
 import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
 import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
-import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
@@ -310,7 +310,7 @@ final class ImportRoutes {
                 "written",
                 progress -> {
                     String prefix =
-                            Authorizer.branchPrefix(
+                            Permissions.branchPrefix(
                                     principal,
                                     grant ->
                                             !grant.ids().isEmpty()

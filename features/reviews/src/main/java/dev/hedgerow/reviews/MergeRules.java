@@ -1,10 +1,12 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -99,5 +101,27 @@ final class MergeRules {
                 Failure.PRECONDITION_FAILED,
                 "The review %s %s; nothing was merged. Read it again, and send %s: 'hedgerow review show' prints the command"
                         .formatted(review.id(), what, field));
+    }
+
+    /** The request with its entry in the audit log. */
+    static MergeRequest audited(
+            Core core,
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Review review,
+            Effect effect) {
+        String action = effect.failedChecks().isEmpty() ? "merge a review" : "override checks";
+        return request.inCommit(
+                request.inCommit()
+                        .andThen(tx ->
+                                core.audit()
+                                        .record(
+                                                tx,
+                                                principal,
+                                                action,
+                                                graph.entry().name(),
+                                                review.id(),
+                                                effect.from().toString())));
     }
 }

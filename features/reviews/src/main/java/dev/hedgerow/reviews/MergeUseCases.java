@@ -369,12 +369,10 @@ final class MergeUseCases {
                     gate.remedy());
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
-            MergeOutcome outcome =
-                    merge(
-                            principal,
-                            graph,
-                            audited(principal, graph, request.ifHeads(heads), review, effect),
-                            progress);
+            MergeRequest audited =
+                    MergeRules.audited(
+                            core, principal, graph, request.ifHeads(heads), review, effect);
+            MergeOutcome outcome = merge(principal, graph, audited, progress);
             switch (outcome) {
                 case MergeOutcome.Merged merged ->
                         reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
@@ -393,22 +391,6 @@ final class MergeUseCases {
                 Failure.TRANSACTION_CONFLICT,
                 "'%s' or '%s' got commits while the checks ran, %d times; nothing was merged, try again"
                         .formatted(review.from(), review.into(), ATTEMPTS));
-    }
-
-    private MergeRequest audited(
-            Principal principal, Graph graph, MergeRequest request, Review review, Effect effect) {
-        String action = effect.failedChecks().isEmpty() ? "merge a review" : "override checks";
-        return request.inCommit(
-                request.inCommit()
-                        .andThen(tx ->
-                                core.audit()
-                                        .record(
-                                                tx,
-                                                principal,
-                                                action,
-                                                graph.entry().name(),
-                                                review.id(),
-                                                effect.from().toString())));
     }
 
     /**

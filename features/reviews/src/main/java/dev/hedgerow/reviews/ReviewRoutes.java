@@ -141,12 +141,13 @@ final class ReviewRoutes {
     }
 
     private Review.Conflicts conflicts(Call call, ListReviewConflictsRequest request) {
-        return reviews.conflicts(
-                call.principal(),
-                request.graph(),
-                request.review(),
-                request.page().after(),
-                request.page().limit());
+        return new ReviewConflicts(core, reviews)
+                .conflicts(
+                        call.principal(),
+                        request.graph(),
+                        request.review(),
+                        request.page().after(),
+                        request.page().limit());
     }
 
     private Review decide(Call call, DecideReviewRequest request) {
@@ -155,8 +156,8 @@ final class ReviewRoutes {
                         .map(each ->
                                 new DecisionRequest(each.conflict(), each.digest(), choice(each)))
                         .toList();
-        return reviews.decide(
-                call.principal(), request.graph(), request.review(), decisions, call.key());
+        return new ReviewConflicts(core, reviews)
+                .decide(call.principal(), request.graph(), request.review(), decisions, call.key());
     }
 
     private static Optional<Resolution.Choice> choice(DecideConflict decision) {

@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.api.Review.Conflicts;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
@@ -8,10 +7,7 @@ import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.MergeConflict;
-import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -35,7 +31,6 @@ import java.util.function.BiFunction;
 public final class ReviewUseCases {
     private static final int TITLE_MAX = 200;
     static final int MESSAGE_MAX = 2_000;
-    private static final int DECISIONS_MAX = 10_000;
     private static final String PREFIX = "rv_";
 
     /** A page of reviews has no effects after this time. */
@@ -351,79 +346,6 @@ public final class ReviewUseCases {
         return get(principal, graph, id);
     }
 
-    /** A page of the conflicts of a review, each with its decision. */
-    public Conflicts conflicts(
-            Principal principal, String graph, String id, Optional<String> after, int limit) {
-        Graph open = authorizer.graph(principal, Privilege.READ, "read a review", graph);
-        Review review = requireOpen(find(open, id));
-        // most reviews have none, which their cached effect tells
-        Optional<MergeUseCases.Effect> clean =
-                decisions(open, review).isEmpty()
-                        ? effects.of(principal, open, id, merge(review, Map.of()))
-                                .filter(each ->
-                                        each.conflicts() == 0 && each.violations().isEmpty())
-                        : Optional.empty();
-        if (clean.isPresent()) {
-            return new Conflicts(
-                    open.entry().name(),
-                    clean.get().from().toString(),
-                    clean.get().into().toString(),
-                    List.of(),
-                    0,
-                    Optional.empty());
-        }
-        var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
-        var request = MergeRequest.of(review.from(), review.into(), principal.actor());
-        return ReviewViews.conflicts(
-                open.entry().name(),
-                core.engine()
-                        .charged(principal.account(), () -> open.previewMerge(request, listing)),
-                decisions(open, review),
-                limit);
-    }
-
-    /**
-     * Stores decisions about conflicts. Each replaces the one before for the same conflict.
-     *
-     * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
-     */
-    public dev.hedgerow.api.Review decide(
-            Principal principal,
-            String graph,
-            String id,
-            List<DecisionRequest> decisions,
-            Optional<String> key) {
-        decisions.forEach(each -> MergeConflict.requireResolvable(each.conflict()));
-        return change(
-                principal,
-                graph,
-                id,
-                new Action("decide about conflicts", decisions.toString(), key),
-                (tx, changed) -> {
-                    for (DecisionRequest each : decisions) {
-                        if (each.choice().isEmpty()) {
-                            ReviewStore.delete(tx, changed.graph(), id, each.conflict());
-                        } else {
-                            var decision =
-                                    new Decision(
-                                            each.conflict(),
-                                            each.digest(),
-                                            each.choice().get(),
-                                            principal.actor(),
-                                            now());
-                            ReviewStore.put(tx, changed.graph(), id, decision);
-                        }
-                    }
-                    if (ReviewStore.decisions(tx, changed.graph(), id).size() > DECISIONS_MAX) {
-                        throw HedgerowException.of(
-                                Failure.LIMIT_EXCEEDED,
-                                "A review has at most %,d decisions: merge with a policy for the others"
-                                        .formatted(DECISIONS_MAX));
-                    }
-                    return changed.review();
-                });
-    }
-
     /**
      * Gives a review back to its author, with a message that says what to change.
      *
@@ -466,9 +388,9 @@ public final class ReviewUseCases {
     }
 
     /** An action on a review, with its arguments as text. */
-    private record Action(String name, String arguments, Optional<String> key) {}
+    record Action(String name, String arguments, Optional<String> key) {}
 
-    private record Changed(GraphId graph, Review review) {}
+    record Changed(GraphId graph, Review review) {}
 
     /**
      * Changes a review that has not ended.
@@ -476,7 +398,7 @@ public final class ReviewUseCases {
      * @throws HedgerowException FORBIDDEN if the caller can write neither to the target branch nor,
      *     to close the review, to the other one; WRONG_STATE if the review has ended
      */
-    private dev.hedgerow.api.Review change(
+    dev.hedgerow.api.Review change(
             Principal principal,
             String graph,
             String id,
@@ -549,6 +471,10 @@ public final class ReviewUseCases {
     void merged(Principal principal, Graph graph, String id, Optional<CommitTimestamp> commit) {
         var end = new End(principal.actor(), now(), commit, "");
         var _ = core.store().transact(tx -> ReviewStore.merged(tx, events, graph, id, end));
+    }
+
+    ReviewEffects effects() {
+        return effects;
     }
 
     private Instant now() {

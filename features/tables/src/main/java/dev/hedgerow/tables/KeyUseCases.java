@@ -1,13 +1,13 @@
 package dev.hedgerow.tables;
 
 import dev.hedgerow.api.AccessKey;
+import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.TokenUseCases;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
@@ -109,11 +109,11 @@ final class KeyUseCases {
         requested.actions().forEach(KeyUseCases::checkAction);
         requested
                 .valid()
-                .filter(time -> !time.isPositive() || time.compareTo(TokenUseCases.VALID_MAX) > 0)
+                .filter(time -> !time.isPositive() || time.compareTo(AccessTokens.VALID_MAX) > 0)
                 .ifPresent(time -> {
                     throw invalid(
                             "A key is valid for 1 second to %d days, or without a limit"
-                                    .formatted(TokenUseCases.VALID_MAX.toDays()));
+                                    .formatted(AccessTokens.VALID_MAX.toDays()));
                 });
         Instant now = core.environment().clock().instant();
         return new TableKey(

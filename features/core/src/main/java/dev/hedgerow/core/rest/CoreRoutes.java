@@ -37,7 +37,6 @@ public final class CoreRoutes {
                         new CypherRoutes(core.cypher(), core.transactions(), clock).routes(),
                         new OperationRoutes(operations, core.branches(), targets, clock).routes(),
                         new StorageRoutes(operations, core.storage(), core.catalog()).routes(),
-                        new BackupRoute(core.storage(), checkBackup).routes(),
-                        new TokenRoutes(core.tokens()).routes()));
+                        new BackupRoute(core.storage(), checkBackup).routes()));
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.bolt.session;
 
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 
 /** An open transaction has ended between two requests. There is no request to answer. */
@@ -18,5 +19,11 @@ final class Expired extends RuntimeException {
 
     HedgerowException reason() {
         return reason;
+    }
+
+    static HedgerowException timedOut() {
+        return HedgerowException.of(
+                Failure.DEADLINE_EXCEEDED,
+                "The transaction was rolled back, because it was idle for too long or has reached its timeout.");
     }
 }

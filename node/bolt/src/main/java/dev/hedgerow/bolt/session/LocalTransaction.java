@@ -156,7 +156,7 @@ final class LocalTransaction implements OpenTransaction {
                         Failure.DEADLINE_EXCEEDED,
                         "The transaction was rolled back, because it has reached the timeout that its client has set.",
                         Map.of("detail", "TransactionTimedOutClientConfiguration"))
-                : Session.timedOut();
+                : Expired.timedOut();
     }
 
     private Link.State answer(Request request) {

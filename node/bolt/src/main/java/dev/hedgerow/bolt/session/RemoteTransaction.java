@@ -49,7 +49,7 @@ final class RemoteTransaction implements OpenTransaction {
             }
             tunnel.keepAlive();
         }
-        throw new Expired(Session.timedOut());
+        throw new Expired(Expired.timedOut());
     }
 
     @Override

@@ -5,10 +5,10 @@ import dev.hedgerow.bolt.BoltServer;
 import dev.hedgerow.bolt.cluster.CellTunnels;
 import dev.hedgerow.bolt.cluster.Members;
 import dev.hedgerow.bolt.cluster.Tunnel;
-import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.graph.ViewAddress;
@@ -162,12 +162,6 @@ public final class Session implements Runnable {
                             "An unexpected error, which is a bug in the node; its log has it as "
                                     + id));
         }
-    }
-
-    static HedgerowException timedOut() {
-        return HedgerowException.of(
-                Failure.DEADLINE_EXCEEDED,
-                "The transaction was rolled back, because it was idle for too long or has reached its timeout.");
     }
 
     private Request next() {
@@ -406,7 +400,7 @@ public final class Session implements Runnable {
     }
 
     private static boolean mayWrite(Principal principal, Options options) {
-        return !options.string("mode").equals(Optional.of("r")) && Authorizer.mayChange(principal);
+        return !options.string("mode").equals(Optional.of("r")) && Permissions.mayChange(principal);
     }
 
     private OpenTransaction inCell(

@@ -4,7 +4,7 @@ import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.api.QueryEndpoints;
 import dev.hedgerow.api.StoredQueryEndpoints;
-import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.http.Handler;
@@ -40,7 +40,7 @@ record Visit(
     boolean isRead() {
         return endpoint.effect() == Endpoint.Effect.READ
                 || (QUERIES.contains(endpoint)
-                        && (!Authorizer.mayChange(principal)
+                        && (!Permissions.mayChange(principal)
                                 || (endpoint.equals(QueryEndpoints.QUERY) && isReadOnly())));
     }
 

@@ -4,7 +4,6 @@ import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.Endpoint;
 import dev.hedgerow.api.Endpoints;
 import dev.hedgerow.core.AccessTokens;
-import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Form;
@@ -134,7 +133,7 @@ public final class RestContext {
             Route.Right right = route.right().orElseThrow();
             if (right.level() != Privilege.RUN
                     && !(right.exemptsPersons() && caller.kind() == Principal.Kind.PERSON)) {
-                Authorizer.checkUnlimited(caller);
+                AccessTokens.checkUnlimited(caller);
                 core().authorizer().check(caller, right.level(), right.action());
             }
             if (route.isAnnounced()) {
@@ -219,7 +218,7 @@ public final class RestContext {
             throw AccessTokens.onlyForMcp();
         }
         if (!mayBeLimited) {
-            Authorizer.checkUnlimited(principal);
+            AccessTokens.checkUnlimited(principal);
         }
         return principal;
     }

@@ -197,7 +197,7 @@ public final class BrowserSessions {
         AccessTokens.Session session =
                 body.user().isPresent()
                         ? withPassword(call, body.user().get(), body.password().orElseThrow())
-                        : core.get().accessTokens().beginSession(holder(call, body));
+                        : core.get().accessTokens().sessions().begin(holder(call, body));
         return Reply.json(201, new Token.Session(ResponseFormats.time(session.expires())))
                 .with("Set-Cookie", cookie(call, session));
     }
@@ -217,7 +217,7 @@ public final class BrowserSessions {
         call.allowQueryParameters()
                 .token()
                 .or(() -> secret(call))
-                .ifPresent(core.get().accessTokens()::endSession);
+                .ifPresent(core.get().accessTokens().sessions()::end);
         return Reply.ok(new Token.Session(ResponseFormats.time(environment.clock().instant())))
                 .with("Set-Cookie", cookie(call, "", Duration.ZERO));
     }

@@ -73,7 +73,7 @@ class TokenScopeTest {
                         .replace("{view}", "query")
                         .replace("{version}", "none")
                         .replace("{file}", "main.js")
-                        .replaceAll("\\{(cell|tier|tenant)}", "any")
+                        .replaceAll("\\{(cell|tier|tenant|user)}", "any")
                         .replace("{import}", "one")
                         .replace("{token}", "to_00000000000000000000000000")
                         .replace("{key}", "AK00000000000000000000000000")

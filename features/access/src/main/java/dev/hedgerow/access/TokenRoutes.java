@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.access;
 
 import dev.hedgerow.api.AccessEndpoints;
 import dev.hedgerow.api.AccessEndpoints.OfTenant;
@@ -10,7 +10,6 @@ import dev.hedgerow.core.AccessLevel;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.TokenUseCases;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,22 @@
-package dev.hedgerow.core;
+package dev.hedgerow.access;
 
 import dev.hedgerow.api.Token;
 import dev.hedgerow.api.Token.Tenant;
+import dev.hedgerow.core.AccessLevel;
+import dev.hedgerow.core.AccessToken;
 import dev.hedgerow.core.AccessToken.Scope;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.AuditLog;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphLocator;
+import dev.hedgerow.core.GraphQueries;
+import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.Permissions;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.Users;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphPattern;
 import dev.hedgerow.kernel.Failure;
@@ -16,7 +30,6 @@ import dev.hedgerow.store.Tuple;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -27,9 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Creates, lists and revokes access tokens. */
-public final class TokenUseCases {
-    /** The maximum validity that a request can specify. A token without a limit never expires. */
-    public static final Duration VALID_MAX = Duration.ofDays(3650);
+final class TokenUseCases {
 
     private static final Duration OWNED_VALID_MAX = Duration.ofDays(366);
     private static final int NAME_MAX = 128;
@@ -48,17 +59,12 @@ public final class TokenUseCases {
     private final AccessTokens tokens;
     private final GraphLocator fleet;
 
-    TokenUseCases(
-            Engine engine,
-            Authorizer authorizer,
-            IdempotentExecutor idempotentExecutor,
-            AccessTokens tokens,
-            GraphLocator fleet) {
-        this.fleet = fleet;
-        this.engine = engine;
-        this.authorizer = authorizer;
-        this.idempotentExecutor = idempotentExecutor;
-        this.tokens = tokens;
+    TokenUseCases(Core core) {
+        this.fleet = core.locator();
+        this.engine = core.engine();
+        this.authorizer = core.authorizer();
+        this.idempotentExecutor = core.once();
+        this.tokens = core.accessTokens();
     }
 
     /**
@@ -165,21 +171,6 @@ public final class TokenUseCases {
         return user;
     }
 
-    /** The highest right that the caller has anywhere. */
-    static String right(Principal principal) {
-        AccessLevel most =
-                principal.grants().stream()
-                        .map(Grant::level)
-                        .max(Comparator.naturalOrder())
-                        .orElse(AccessLevel.READ);
-        return ResponseFormats.word(
-                principal
-                        .ceiling()
-                        .map(Grant::level)
-                        .filter(own -> own.compareTo(most) < 0)
-                        .orElse(most));
-    }
-
     /** The caller and its permissions. */
     public Token.Self self(Principal principal) {
         Scope scope = tokens.of(principal).map(AccessToken::scope).orElse(Scope.TENANT);
@@ -187,11 +178,11 @@ public final class TokenUseCases {
         return new Token.Self(
                 principal.actor(),
                 principal.tenant(),
-                right(principal),
+                Permissions.right(principal),
                 scope.graphs().map(_ -> names(scope)),
                 scope.branches()
                         .or(() ->
-                                Optional.of(Authorizer.branchPrefix(principal, _ -> true))
+                                Optional.of(Permissions.branchPrefix(principal, _ -> true))
                                         .filter(prefix -> !prefix.isEmpty())),
                 scope.queries().map(List::copyOf),
                 Optional.of(Principal.person(principal.actor())).filter(_ -> isOfUser),
@@ -223,11 +214,11 @@ public final class TokenUseCases {
         }
         requested
                 .valid()
-                .filter(time -> !time.isPositive() || time.compareTo(VALID_MAX) > 0)
+                .filter(time -> !time.isPositive() || time.compareTo(AccessTokens.VALID_MAX) > 0)
                 .ifPresent(time -> {
                     throw invalid(
                             "A token is valid for 1 second to %d days, or without a limit"
-                                    .formatted(VALID_MAX.toDays()));
+                                    .formatted(AccessTokens.VALID_MAX.toDays()));
                 });
         Instant now = engine.environment().clock().instant();
         String id = tokens.newId();

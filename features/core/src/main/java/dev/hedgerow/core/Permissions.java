@@ -1,0 +1,86 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.graph.Graph.CatalogEntry;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Summaries of the grants of a caller, for lists, routing and explanations. {@link Authorizer}
+ * decides about requests.
+ */
+public final class Permissions {
+    private Permissions() {}
+
+    /** The highest right that the caller has anywhere. */
+    public static String right(Principal principal) {
+        AccessLevel most =
+                principal.grants().stream()
+                        .map(Grant::level)
+                        .max(Comparator.naturalOrder())
+                        .orElse(AccessLevel.READ);
+        return ResponseFormats.word(
+                principal
+                        .ceiling()
+                        .map(Grant::level)
+                        .filter(own -> own.compareTo(most) < 0)
+                        .orElse(most));
+    }
+
+    /** The stored queries to which the caller is limited on a graph; empty if it may read. */
+    public static Optional<NavigableSet<String>> queries(Principal principal, CatalogEntry graph) {
+        return Authorizer.allows(principal, Privilege.READ, graph)
+                ? Optional.empty()
+                : Optional.of(
+                        Stream.concat(principal.ceiling().stream(), principal.grants().stream())
+                                .flatMap(grant -> grant.queries().stream())
+                                .filter(name ->
+                                        Authorizer.allows(
+                                                principal.running(name), Privilege.READ, graph))
+                                .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    /** How the names of the caller's new branches must begin. */
+    public static String branchPrefix(Principal principal, Predicate<Grant> ofGraph) {
+        return Stream.concat(principal.ceiling().stream(), principal.grants().stream())
+                .filter(grant -> grant.has(Privilege.WRITE))
+                .flatMap(grant -> grant.branches().stream())
+                .filter(pattern -> pattern.indexOf('*') == pattern.length() - 1)
+                .map(pattern -> pattern.replace("*", ""))
+                .filter(prefix ->
+                        Authorizer.allows(
+                                principal,
+                                ofGraph.and(grant ->
+                                        grant.has(Privilege.WRITE)
+                                                && grant.includesBranch(prefix + "-"))))
+                .min(Comparator.comparingInt(String::length))
+                .orElse("");
+    }
+
+    /** The id of the first rule that gives a user a privilege on a name, which need not exist. */
+    public static Optional<String> rule(
+            Principal user, Privilege needed, String graph, String branch) {
+        boolean isOfGraph =
+                needed == Privilege.RUN || needed == Privilege.READ || needed == Privilege.CREATE;
+        return user.allowing(grant ->
+                        grant.has(needed)
+                                && grant.includesName(graph)
+                                && (isOfGraph || grant.includesBranch(branch)))
+                .map(Grant::rule);
+    }
+
+    /** Whether a statement of the caller could change something. */
+    public static boolean mayChange(Principal principal) {
+        return principal.kind() == Principal.Kind.PERSON
+                || Authorizer.allows(principal, grant -> grant.level() != AccessLevel.READ);
+    }
+
+    static boolean readsAll(Principal principal) {
+        return Authorizer.allows(
+                principal, grant -> grant.has(Privilege.READ) && grant.hasAllGraphs());
+    }
+}
