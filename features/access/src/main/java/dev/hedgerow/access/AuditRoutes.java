@@ -158,8 +158,16 @@ final class AuditRoutes {
                                                 positions.getOrDefault(cell.number(), ""),
                                                 request.newest(),
                                                 limit)));
+        return merge(all, positions, request.newest(), limit);
+    }
+
+    private AuditEntry.Page merge(
+            FanOut.Answers<Topology.Peer, Answer> all,
+            Map<Integer, String> positions,
+            boolean isNewestFirst,
+            int limit) {
         Comparator<Instant> order =
-                request.newest() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+                isNewestFirst ? Comparator.reverseOrder() : Comparator.naturalOrder();
         // a cell that has more could have entries before the later ones of the others
         Optional<Instant> end =
                 all.answers().values().stream()

@@ -155,21 +155,7 @@ final class PolicyParser {
                 some(field.apply("actions")).stream()
                         .flatMap(each -> action(each).stream())
                         .collect(Collectors.toSet());
-        expect(
-                actions.contains(Privilege.RUN) == fields.containsKey("queries"),
-                node,
-                "the action run and the field queries need each other");
-        expect(
-                !actions.contains(Privilege.RUN)
-                        || Set.of(Privilege.RUN, Privilege.WRITE).containsAll(actions),
-                field.apply("actions"),
-                "beside run, a rule can have only write, which allows its mutations");
-        expect(
-                !fields.containsKey("branches")
-                        || !Set.of(Privilege.RUN, Privilege.READ, Privilege.CREATE)
-                                .containsAll(actions),
-                field.apply("branches"),
-                "branches restrict only changes of branches, and this rule allows none");
+        checkActions(node, fields, actions);
         return Optional.of(
                 new Policy.Rule(
                         fields.containsKey("user") ? user(field.apply("user")) : "",
@@ -270,5 +256,24 @@ final class PolicyParser {
             }
         }
         return fields;
+    }
+
+    private void checkActions(Node node, Map<String, Node> fields, Set<Privilege> actions) {
+        Function<String, Node> field = name -> fields.getOrDefault(name, node);
+        expect(
+                actions.contains(Privilege.RUN) == fields.containsKey("queries"),
+                node,
+                "the action run and the field queries need each other");
+        expect(
+                !actions.contains(Privilege.RUN)
+                        || Set.of(Privilege.RUN, Privilege.WRITE).containsAll(actions),
+                field.apply("actions"),
+                "beside run, a rule can have only write, which allows its mutations");
+        expect(
+                !fields.containsKey("branches")
+                        || !Set.of(Privilege.RUN, Privilege.READ, Privilege.CREATE)
+                                .containsAll(actions),
+                field.apply("branches"),
+                "branches restrict only changes of branches, and this rule allows none");
     }
 }

@@ -173,10 +173,20 @@ record PolicyRoutes(Core core) {
                                             : "Those that hold for this user: %.500s."
                                                     .formatted(String.join(", ", own))));
         }
-        String granted = "The rule '%s' gives %s".formatted(rule.get(), what);
+        return withProtection(user, needed, request.graph(), branch, rule, what);
+    }
+
+    private AccessPolicy.Explanation withProtection(
+            Principal user,
+            Privilege needed,
+            String name,
+            String branch,
+            Optional<String> rule,
+            String what) {
+        String granted = "The rule '%s' gives %s".formatted(rule.orElseThrow(), what);
         Optional<Graph> graph =
                 core.store()
-                        .transact(tx -> core.graphs().find(tx, principal.tenant(), request.graph()))
+                        .transact(tx -> core.graphs().find(tx, user.tenant(), name))
                         .map(core.graphs()::open);
         Optional<Branch.Rules> protection =
                 graph.flatMap(each -> each.findBranch(branch))
@@ -188,11 +198,7 @@ record PolicyRoutes(Core core) {
                             case WRITE, SCHEMA ->
                                     !Authorizer.mayCommit(user, graph.orElseThrow(), branch);
                             case RELEASE ->
-                                    Permissions.rule(
-                                                    user,
-                                                    Privilege.ADMINISTER,
-                                                    request.graph(),
-                                                    branch)
+                                    Permissions.rule(user, Privilege.ADMINISTER, name, branch)
                                             .isEmpty();
                             default -> false;
                         };

@@ -93,20 +93,7 @@ final class TokenUseCases {
 
     /** Creates a token. A repeated request with the same key gets the result without the secret. */
     public Token create(Principal principal, TokenRequest requested, Optional<String> key) {
-        Optional<AccessToken.Owner> owner =
-                person(principal)
-                        .filter(_ -> !requested.isOwnerless())
-                        .map(id ->
-                                new AccessToken.Owner(
-                                        Principal.Kind.DELEGATE, id, principal.actor(), List.of()));
-        if (owner.isEmpty()) {
-            authorizer.checkTenant(principal, Privilege.ADMINISTER, "create tokens");
-        } else if (requested.valid().filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0).isEmpty()
-                || requested.right() == AccessLevel.ADMINISTER) {
-            throw invalid(
-                    "The token of a user reads or writes, and is valid for at most %d days: give that time, as in --valid 30d"
-                            .formatted(OWNED_VALID_MAX.toDays()));
-        }
+        Optional<AccessToken.Owner> owner = owner(principal, requested);
         AccessToken token = token(principal, requested, owner);
         String secret = tokens.newSecret();
         IdempotentExecutor.IdempotentResult idempotentResult =
@@ -409,36 +396,7 @@ final class TokenUseCases {
                         tx -> {
                             before.accept(tx);
                             tokens.put(tx, secret, token);
-                            authorizer
-                                    .audit()
-                                    .record(
-                                            tx,
-                                            principal,
-                                            "admit an administrator",
-                                            "",
-                                            token.id(),
-                                            name);
-                            if (!name.equals(principal.tenant())) {
-                                // a tenant must learn of its new administrators
-                                var _ =
-                                        authorizer
-                                                .audit()
-                                                .put(
-                                                        tx,
-                                                        new AuditLog.Event(
-                                                                new AuditLog.Subject(
-                                                                        name,
-                                                                        "",
-                                                                        "the operator",
-                                                                        "",
-                                                                        ""),
-                                                                "admit an administrator",
-                                                                "",
-                                                                token.id(),
-                                                                AuditLog.Outcome.DONE,
-                                                                name),
-                                                        1);
-                            }
+                            audit(tx, principal, token);
                             return token.id();
                         });
         LOG.log(
@@ -482,5 +440,44 @@ final class TokenUseCases {
 
     private static HedgerowException invalid(String sentence) {
         return HedgerowException.of(Failure.INVALID_REQUEST, sentence);
+    }
+
+    private Optional<AccessToken.Owner> owner(Principal principal, TokenRequest requested) {
+        Optional<AccessToken.Owner> owner =
+                person(principal)
+                        .filter(_ -> !requested.isOwnerless())
+                        .map(id ->
+                                new AccessToken.Owner(
+                                        Principal.Kind.DELEGATE, id, principal.actor(), List.of()));
+        if (owner.isEmpty()) {
+            authorizer.checkTenant(principal, Privilege.ADMINISTER, "create tokens");
+        } else if (requested.valid().filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0).isEmpty()
+                || requested.right() == AccessLevel.ADMINISTER) {
+            throw invalid(
+                    "The token of a user reads or writes, and is valid for at most %d days: give that time, as in --valid 30d"
+                            .formatted(OWNED_VALID_MAX.toDays()));
+        }
+        return owner;
+    }
+
+    private void audit(Transaction tx, Principal principal, AccessToken token) {
+        String name = token.tenant();
+        authorizer.audit().record(tx, principal, "admit an administrator", "", token.id(), name);
+        if (!name.equals(principal.tenant())) {
+            // a tenant must learn of its new administrators
+            var _ =
+                    authorizer
+                            .audit()
+                            .put(
+                                    tx,
+                                    new AuditLog.Event(
+                                            new AuditLog.Subject(name, "", "the operator", "", ""),
+                                            "admit an administrator",
+                                            "",
+                                            token.id(),
+                                            AuditLog.Outcome.DONE,
+                                            name),
+                                    1);
+        }
     }
 }

@@ -72,18 +72,10 @@ public final class Core {
                 branches.expiry(),
                 (principal, graph, branch) -> {
                     Actions.requireMain(BranchExpiry.KIND, branch);
+                    String what = "expire branches";
+                    var entry = authorizer.entry(principal, Privilege.ADMINISTER, what, graph);
                     return new BranchExpiry.Request(
-                            authorizer
-                                    .checkAllBranches(
-                                            principal,
-                                            "expire branches",
-                                            authorizer.entry(
-                                                    principal,
-                                                    Privilege.ADMINISTER,
-                                                    "expire branches",
-                                                    graph))
-                                    .id()
-                                    .value());
+                            authorizer.checkAllBranches(principal, what, entry).id().value());
                 });
         rows = new RowUseCases(engine, authorizer);
         transactions = new OpenTransactions(engine.queries().running(), authorizer, cluster);

@@ -208,7 +208,6 @@ public final class OperationUseCases {
                 operation.targets().stream()
                         .flatMap(each -> RequestOperation.branchOf(each).stream())
                         .findFirst();
-        List<GraphId> graphs = graphs(operation);
         if (rule.isPresent()) {
             var _ =
                     authorizer.change(
@@ -238,8 +237,14 @@ public final class OperationUseCases {
                                     action,
                                     graph,
                                     branch.get().getValue());
-        } else if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind())
-                && !graphs.isEmpty()) {
+        } else {
+            checkKind(principal, action, operation);
+        }
+    }
+
+    private void checkKind(Principal principal, String action, Operation operation) {
+        List<GraphId> graphs = graphs(operation);
+        if (List.of(Queries.WARM, Queries.EMBED).contains(operation.kind()) && !graphs.isEmpty()) {
             graphs.forEach(id ->
                     authorizer.checkBranch(
                             principal,

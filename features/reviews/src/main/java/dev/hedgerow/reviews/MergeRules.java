@@ -124,4 +124,16 @@ final class MergeRules {
                                                 review.id(),
                                                 effect.from().toString())));
     }
+
+    /** Passes if the caller has seen the head of the source, and may merge. */
+    static void require(
+            Principal principal, Graph graph, Review review, CommitTimestamp seen, Effect effect) {
+        if (!effect.from().equals(seen)) {
+            throw unseenCommits(review, effect.from());
+        }
+        objection(principal, graph, review, effect)
+                .ifPresent(reason -> {
+                    throw HedgerowException.of(Failure.FORBIDDEN, reason);
+                });
+    }
 }

@@ -270,16 +270,7 @@ final class MergeUseCases {
         CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
         MergeRules.requireSeen(principal, review, decisions, requested.ifDecisions());
         Consumer<Effect> rules =
-                effect -> {
-                    if (!effect.from().equals(seen)) {
-                        throw MergeRules.unseenCommits(review, effect.from());
-                    }
-                    Optional<String> objection =
-                            MergeRules.objection(principal, open, review, effect);
-                    if (objection.isPresent()) {
-                        throw HedgerowException.of(Failure.FORBIDDEN, objection.get());
-                    }
-                };
+                effect -> MergeRules.require(principal, open, review, seen, effect);
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
         String digest = ReviewStore.digest(decisions);
         Consumer<Transaction> guard =
@@ -373,15 +364,7 @@ final class MergeUseCases {
                     MergeRules.audited(
                             core, principal, graph, request.ifHeads(heads), review, effect);
             MergeOutcome outcome = merge(principal, graph, audited, progress);
-            switch (outcome) {
-                case MergeOutcome.Merged merged ->
-                        reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
-                case MergeOutcome.UpToDate _ ->
-                        reviews.merged(principal, graph, review.id(), Optional.empty());
-                case MergeOutcome.Conflicts _,
-                        MergeOutcome.Rejected _,
-                        MergeOutcome.HeadMoved _ -> {}
-            }
+            endReview(principal, graph, review, outcome);
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
                 endBranch(graph, request, effect.from(), outcome);
                 return outcome;
@@ -489,6 +472,16 @@ final class MergeUseCases {
             if (e.failure() != Failure.ALREADY_EXISTS) {
                 throw e;
             }
+        }
+    }
+
+    private void endReview(Principal principal, Graph graph, Review review, MergeOutcome outcome) {
+        switch (outcome) {
+            case MergeOutcome.Merged merged ->
+                    reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
+            case MergeOutcome.UpToDate _ ->
+                    reviews.merged(principal, graph, review.id(), Optional.empty());
+            case MergeOutcome.Conflicts _, MergeOutcome.Rejected _, MergeOutcome.HeadMoved _ -> {}
         }
     }
 }

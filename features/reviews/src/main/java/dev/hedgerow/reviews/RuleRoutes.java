@@ -129,16 +129,7 @@ final class RuleRoutes {
                                                                     .orElse(Map.of())
                                                                     .keySet()),
                                                     "");
-                                    GraphRules all = read(tx, graph.id());
-                                    if (all.merges().size()
-                                                    + all.lifetimes().size()
-                                                    + all.captions().size()
-                                            > ENTRIES_MAX) {
-                                        throw HedgerowException.of(
-                                                Failure.LIMIT_EXCEEDED,
-                                                "A graph has at most %,d rules: remove some"
-                                                        .formatted(ENTRIES_MAX));
-                                    }
+                                    requireFew(tx, graph);
                                     return "";
                                 });
         return show(call, new OfGraph(request.graph()));
@@ -206,5 +197,14 @@ final class RuleRoutes {
                 perHour,
                 given.labels().map(labels -> labels.stream().map(RuleRoutes::name).toList()),
                 principal.actor());
+    }
+
+    private static void requireFew(Reader tx, Graph graph) {
+        GraphRules all = read(tx, graph.id());
+        if (all.merges().size() + all.lifetimes().size() + all.captions().size() > ENTRIES_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A graph has at most %,d rules: remove some".formatted(ENTRIES_MAX));
+        }
     }
 }

@@ -66,21 +66,11 @@ public final class AuditCommand {
         Optional<String> cursor = after;
         Optional<List<String>> silent = Optional.empty();
         while (true) {
-            AuditEntry.Page page =
-                    session.node()
-                            .call(
-                                    UserEndpoints.LIST_AUDIT,
-                                    new UserEndpoints.ListAuditRequest(
-                                            from,
-                                            user,
-                                            graph,
-                                            false,
-                                            new PageRequest(PageRequest.LIMIT_MAX, cursor)));
-            page.entries().forEach(each -> session.print(session.json() ? json(each) : line(each)));
+            var next = new PageRequest(PageRequest.LIMIT_MAX, cursor);
+            var request = new UserEndpoints.ListAuditRequest(from, user, graph, false, next);
+            AuditEntry.Page page = session.node().call(UserEndpoints.LIST_AUDIT, request);
+            print(page);
             cursor = Optional.of(page.cursor()).filter(text -> !text.isEmpty());
-            if (session.json() && !page.entries().isEmpty()) {
-                session.print(json(Map.of("cursor", page.cursor())));
-            }
             if (!page.silentCells().equals(silent)) {
                 silent = page.silentCells();
                 session.warnOfSilent(silent);
@@ -127,5 +117,13 @@ public final class AuditCommand {
                                 entry.action(),
                                 what)
                         .strip());
+    }
+
+    private void print(AuditEntry.Page page) {
+        page.entries().forEach(each -> session.print(session.json() ? json(each) : line(each)));
+
+        if (session.json() && !page.entries().isEmpty()) {
+            session.print(json(Map.of("cursor", page.cursor())));
+        }
     }
 }

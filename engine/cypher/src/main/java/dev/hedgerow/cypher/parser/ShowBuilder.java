@@ -175,10 +175,7 @@ final class ShowBuilder {
             ParserRuleContext context,
             boolean isLast) {
         Position at = SourcePositions.of(context);
-        ExecutableByContext user = context.getRuleContext(ExecutableByContext.class, 0);
-        if (user != null && user.symbolicNameString() != null) {
-            throw SourcePositions.unsupported(user, "Rights belong to tokens, not to users.");
-        }
+        requireOwnRights(context);
         ParserRuleContext end =
                 context instanceof ShowUsersContext users
                         ? users.showCommandYield()
@@ -267,5 +264,12 @@ final class ShowBuilder {
                                     last.position())));
         }
         return all;
+    }
+
+    private static void requireOwnRights(ParserRuleContext context) {
+        ExecutableByContext user = context.getRuleContext(ExecutableByContext.class, 0);
+        if (user != null && user.symbolicNameString() != null) {
+            throw SourcePositions.unsupported(user, "Rights belong to tokens, not to users.");
+        }
     }
 }

@@ -237,41 +237,28 @@ final class PolicyTest {
                     List.of(
                             passes.test(server.cypher(mia, graph, branch, index)),
                             overBolt.test(index + "b"));
+            default -> List.of(passes.test(attempt(mia, action, graph, branch, round)));
+        };
+    }
+
+    private Answer attempt(String mia, String action, String graph, String branch, int round) {
+        return switch (action) {
             case "release" ->
-                    List.of(
-                            passes.test(
-                                    post(
-                                            mia,
-                                            "/%s/release".formatted(graph),
-                                            "action",
-                                            "follow",
-                                            "branch",
-                                            branch)));
+                    post(mia, "/%s/release".formatted(graph), "action", "follow", "branch", branch);
             case "approve" ->
-                    List.of(
-                            passes.test(
-                                    post(
-                                            mia,
-                                            propose(
-                                                            server.token(),
-                                                            graph,
-                                                            "r" + round,
-                                                            branch,
-                                                            "CREATE ()")
-                                                    + "/"
-                                                    + (round % 2 == 0 ? "approve" : "merge"))));
-            case "create" -> List.of(passes.test(post(mia, "", "name", graph)));
+                    post(
+                            mia,
+                            propose(server.token(), graph, "r" + round, branch, "CREATE ()")
+                                    + "/"
+                                    + (round % 2 == 0 ? "approve" : "merge"));
+            case "create" -> post(mia, "", "name", graph);
             default ->
-                    List.of(
-                            passes.test(
-                                    server.ask(
-                                            mia,
-                                            "PUT",
-                                            "/v1/graphs/%s/branches/%s"
-                                                    .formatted(graph, branch.replace("/", "%2F")),
-                                            Map.of(
-                                                    "protected",
-                                                    graph.equals("b") && branch.equals("main")))));
+                    server.ask(
+                            mia,
+                            "PUT",
+                            "/v1/graphs/%s/branches/%s"
+                                    .formatted(graph, branch.replace("/", "%2F")),
+                            Map.of("protected", graph.equals("b") && branch.equals("main")));
         };
     }
 

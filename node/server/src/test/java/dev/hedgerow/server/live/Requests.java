@@ -93,21 +93,7 @@ final class Requests {
         bodies.put(graph + "/release", Map.of("action", "promote", "branch", "agent/one"));
         bodies.put("POST /v1/backup", Map.of("folder", "/nowhere/to/be/written"));
         bodies.put("POST /v1/tokens", Map.of("name", "made"));
-        var credentials = Map.of("user", "made", "password", "12345678");
-        bodies.put("POST /v1/sign-in", credentials);
-        bodies.put("POST /v1/users", Map.of("name", "made", "password", "12345678"));
-        bodies.put("PUT /v1/users/{user}", Map.of("disabled", true));
-        bodies.put("POST /v1/password", Map.of("current", "a", "password", "b"));
-        bodies.put("POST /v1/policy", Map.of("text", ""));
-        bodies.put(
-                "PUT /v1/tenants/{tenant}/oidc",
-                Map.of(
-                        "issuer",
-                        "https://a.example",
-                        "clientId",
-                        "a",
-                        "publicUrl",
-                        "https://b.example"));
+        users(bodies);
         bodies.put("POST /v1/session", Map.of("token", "none"));
         bodies.put("POST /v1/keys", Map.of("name", "made"));
         String node = "in_00000000000000000000000000";
@@ -171,5 +157,23 @@ final class Requests {
                         bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
         bodies.put("POST /v1/backups", "");
         bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
+    }
+
+    private static void users(Map<String, Object> bodies) {
+        var credentials = Map.of("user", "made", "password", "12345678");
+        bodies.put("POST /v1/sign-in", credentials);
+        bodies.put("POST /v1/users", Map.of("name", "made", "password", "12345678"));
+        bodies.put("PUT /v1/users/{user}", Map.of("disabled", true));
+        bodies.put("POST /v1/password", Map.of("current", "a", "password", "b"));
+        bodies.put("POST /v1/policy", Map.of("text", ""));
+        bodies.put(
+                "PUT /v1/tenants/{tenant}/oidc",
+                Map.of(
+                        "issuer",
+                        "https://a.example",
+                        "clientId",
+                        "a",
+                        "publicUrl",
+                        "https://b.example"));
     }
 }
