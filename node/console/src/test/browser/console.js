@@ -31,7 +31,7 @@ async function createGraph() {
     ]);
     await api("POST", "/v1/graphs/supply/mutate", { ops, message: HOSTILE });
     const changed = { op: "merge", type: "Supplier", data: { code: "S3", rating: 2 } };
-    await api("POST", "/v1/graphs/supply/mutate", { ops: [changed], message: "Audit" });
+    await api("POST", "/v1/graphs/supply/mutate", { ops: [changed], message: "Recount" });
 }
 
 const editor = page.getByRole("textbox", { name: "Query" });
@@ -77,12 +77,12 @@ await step("a query is completed, checked and run", async () => {
 await step("a node shows its relationships and history", async () => {
     await page.getByRole("region", { name: "Rows" }).getByRole("button", { name: "Ostfold", exact: true }).click();
     const node = page.getByRole("complementary", { name: "Node" });
-    await node.getByText("Audit").waitFor();
+    await node.getByText("Recount").waitFor();
     await node.getByText("SUPPLIES →").waitFor();
     await node.getByRole("link", { name: "Open the page of the node" }).click();
     await page.getByRole("heading", { name: "Ostfold" }).waitFor();
     assert.match(page.url(), /\/g\/supply\/node\/Supplier\/S3/);
-    await page.getByText("Audit").waitFor();
+    await page.getByText("Recount").waitFor();
 });
 
 await step("a link opens the same commit and query", async () => {
@@ -160,8 +160,8 @@ await step("every view is accessible in both themes and fits a phone", async () 
         tables: ["/tables", "hedgerow-instances"],
         table: ["/tables/hedgerow-instances", "partition"],
         access: ["/access", "administer"],
-        overview: ["/g/supply", "Audit"],
-        history: ["/g/supply/history", "Audit"],
+        overview: ["/g/supply", "Recount"],
+        history: ["/g/supply/history", "Recount"],
         schema: ["/g/supply/schema", "Part"],
         node: ["/g/supply/node/Supplier/S1", "price"],
         query: [`/g/supply/query#q=${encodeURIComponent(QUERY)}`, "2 rows"],
