@@ -15,10 +15,10 @@ class MainTest {
     private static final Set<String> VERBS =
             Set.of(
                     "Add", "Back", "Bring", "Cancel", "Check", "Choose", "Close", "Count", "Create",
-                    "Delete", "Erase", "Manage", "Explain", "Export", "Find", "Follow", "Free",
-                    "Give", "Insert", "Keep", "Let", "Limit", "List", "Load", "Merge", "Migrate",
-                    "Move", "Open", "Pin", "Print", "Read", "Rename", "Return", "Revoke", "Run",
-                    "Serve", "Set", "Show", "Start", "Undo", "Wake", "Write");
+                    "Delete", "Erase", "Manage", "Explain", "Export", "Find", "Follow", "Forget",
+                    "Free", "Give", "Insert", "Keep", "Let", "Limit", "List", "Load", "Merge",
+                    "Migrate", "Move", "Open", "Pin", "Print", "Read", "Rename", "Return", "Revoke",
+                    "Run", "Serve", "Set", "Show", "Sign", "Start", "Undo", "Wake", "Write");
 
     private final AnsweringNode node = new AnsweringNode();
 

@@ -71,8 +71,17 @@ public final class CypherParser {
 
     /** A text that may be shown: it ends where a command for a user begins, also a wrong one. */
     public static String withoutPassword(String text) {
-        Matcher command = OF_USER.matcher(text);
-        return command.find() ? text.substring(0, command.end()) + " …" : text;
+        // the pattern needs 100 ms for a megabyte, so a plain scan comes first
+        for (int at = 0; at < text.length(); at++) {
+            char letter = text.charAt(at);
+            if (((letter == 'u' || letter == 'U') && text.regionMatches(true, at, "USER", 0, 4))
+                    || ((letter == 'p' || letter == 'P')
+                            && text.regionMatches(true, at, "PASSWORD", 0, 8))) {
+                Matcher command = OF_USER.matcher(text);
+                return command.find() ? text.substring(0, command.end()) + " …" : text;
+            }
+        }
+        return text;
     }
 
     private static Parsed parsed(String text, Budget budget) {

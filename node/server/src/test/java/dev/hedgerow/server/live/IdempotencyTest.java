@@ -586,6 +586,8 @@ class IdempotencyTest {
                         "startedAt",
                         "endedAt",
                         "freshness",
+                        // an estimate of RocksDB
+                        "diskBytes",
                         "lastOperation"));
         return json;
     }
