@@ -29,6 +29,9 @@ def test_operator_adds_fills_drains_and_removes_a_cell(tmp_path: Path) -> None:
             assert fleet.graphs_in("east") == [fleet.placement("shop")]
             assert db.import_frames("shop", {"items": [{"id": 1}]}).review
 
+            assert fleet.maintain("east", 60).maintained_until is not None
+            assert fleet.maintain("east", 0).maintained_until is None
+            assert fleet.set_tier("gold", tenants=["default"]).tenants == ("default",)
             assert fleet.cordon("control").state == "cordoned"
             with pytest.raises(hedgerow.HedgerowError, match="cannot be drained"):
                 fleet.plan(drain="east")

@@ -38,6 +38,11 @@ class Fleet:
         """Gives a cell new graphs again."""
         return build(Cell, self._write("POST", "cells", cell, "uncordon"))
 
+    def maintain(self, cell: str, seconds: int = 3600) -> Cell:
+        """For so long, the instance of a cell is not replaced automatically; 0 ends that."""
+        body = {"seconds": seconds}
+        return build(Cell, self._write("POST", "cells", cell, "maintain", body=body))
+
     def remove_cell(self, cell: str, *, lost: bool = False) -> Cell:
         """Removes an empty cell permanently; with ``lost``, a silent one with its graphs."""
         query = {"lost": "true"} if lost else {}
@@ -90,9 +95,10 @@ class Fleet:
         slots: int | None = None,
         graph_bytes: int | None = None,
         query_bytes: int | None = None,
+        tenants: list[str] | None = None,
     ) -> Tier:
-        """Creates a tier, or replaces all its limits."""
-        body = _body(slots=slots, graphBytes=graph_bytes, queryBytes=query_bytes)
+        """Creates a tier, or replaces all its limits. Only ``tenants`` may use it; default: all."""
+        body = _body(slots=slots, graphBytes=graph_bytes, queryBytes=query_bytes, tenants=tenants)
         return build(Tier, self._write("PUT", "tiers", name, body=body))
 
     def tenants(self) -> list[Tenant]:

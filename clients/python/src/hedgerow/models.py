@@ -686,6 +686,8 @@ class Cell:
     stored_bytes: int
     free_bytes: int
     memory_bytes: int
+    maintained_until: datetime | None = None
+    replacement_blocked: str | None = None
     token: str | None = field(default=None, repr=False)
 
 
@@ -697,6 +699,7 @@ class Tier:
     slots: int
     graph_bytes: int | None = None
     query_bytes: int | None = None
+    tenants: tuple[str, ...] | None = None
 
 
 @dataclass(frozen=True, slots=True)

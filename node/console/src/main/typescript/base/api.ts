@@ -208,6 +208,10 @@ export interface Cell {
     /** Of the graphs that are loaded for queries */
     memoryBytes: number;
     heartbeatAt?: string;
+    /** Until then, its instance is not replaced automatically */
+    maintainedUntil?: string;
+    /** The rule that keeps its silent instance from being replaced */
+    replacementBlocked?: string;
     lastOperation?: Operation;
     /** For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it. */
     token?: string;
@@ -1226,6 +1230,12 @@ export interface LockClaim {
     until: string;
 }
 
+/** A request to suspend automatic replacement. */
+export interface Maintenance {
+    /** From now; 0 ends the maintenance */
+    seconds: number;
+}
+
 /** A member. */
 export interface Member {
     /** The id of its instance */
@@ -1776,12 +1786,14 @@ export interface PutTier {
     slots?: number;
     graphBytes?: number;
     queryBytes?: number;
+    /** That may create graphs in it; default: all */
+    tenants?: string[];
 }
 
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "instance.replaced" | "graph.stale" | "review.opened" | "review.returned" | "review.merged" | "review.closed" | "branch.committed")[];
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "review.opened" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
     /** Default: all graphs; `branch.committed` needs one */
     graph?: string;
     /** For `branch.committed`; default: `main` */
@@ -2615,6 +2627,8 @@ export interface Tier {
     graphBytes?: number;
     /** The working memory of one token on one node; absent for the limit of the node */
     queryBytes?: number;
+    /** That may create graphs in it; absent for all. Only the operator sees them. */
+    tenants?: string[];
 }
 
 /** All tiers, by name. */

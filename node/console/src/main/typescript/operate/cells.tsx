@@ -11,8 +11,17 @@ import { DataTable } from "./table";
 /** No event announces a heartbeat. */
 const REFRESH_MS = 2000;
 
-const State = ({ of: { state, silent } }: { of: Cell }) => (
-    <Chip tone={silent ? "bad" : state === "ready" ? "good" : "warn"}>{silent ? `${state}, silent` : state}</Chip>
+const State = ({ of: { state, silent, maintainedUntil, replacementBlocked } }: { of: Cell }) => (
+    <Chip tone={silent ? "bad" : state === "ready" ? "good" : "warn"}>
+        {[
+            state,
+            silent && "silent",
+            maintainedUntil && "in maintenance",
+            replacementBlocked && `replacement blocked: ${replacementBlocked}`,
+        ]
+            .filter(Boolean)
+            .join(", ")}
+    </Chip>
 );
 
 /** A node that runs alone shows nothing. */

@@ -1,5 +1,7 @@
 package dev.hedgerow.cells;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,10 +27,12 @@ final class Allocator {
     /**
      * @param name decides where the sample begins, so that an explanation predicts the placement
      */
-    Explanation explain(Reader reader, String name, Requirements wanted) {
-        wanted.tier().ifPresent(tier -> cells.tier(reader, tier));
+    Explanation explain(Reader reader, String tenant, String name, Requirements wanted) {
+        wanted.tier().ifPresent(tier -> requireOpen(reader, tenant, tier));
         if (wanted.cell().isPresent()) {
-            return only(reader, cells.require(reader, wanted.cell().get()), wanted);
+            Cell cell = cells.require(reader, wanted.cell().get());
+            requireOpen(reader, tenant, cell.tier());
+            return only(reader, cell, wanted);
         }
         var inTier =
                 new Requirements(
@@ -36,6 +40,7 @@ final class Allocator {
                         wanted.zone(),
                         Optional.empty(),
                         Optional.empty());
+        requireOpen(reader, tenant, inTier.tier().orElseThrow());
         int count = CellRegistry.count(reader);
         int first =
                 Math.floorMod(
@@ -53,6 +58,16 @@ final class Allocator {
         eligible.sort(Comparator.comparingDouble(Explanation.Candidate::load));
         eligible.addAll(refused);
         return new Explanation(eligible.stream().limit(SHOWN_MAX).toList());
+    }
+
+    /** Fails with FORBIDDEN, or like {@link CellRegistry#tier}. */
+    void requireOpen(Reader reader, String tenant, String tier) {
+        if (!cells.tier(reader, tier).isOpenTo(tenant)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The tenant %s may not use the tier '%s': choose one of 'hedgerow fleet tier list', or ask the operator"
+                            .formatted(tenant, tier));
+        }
     }
 
     Explanation only(Reader reader, Cell cell, Requirements wanted) {

@@ -22,7 +22,10 @@ public final class CellRegistry {
 
     private static final int TIERS_MAX = 100;
     private static final int SPACE_PARTS = 200;
-    private static final Duration SILENCE = Membership.BEAT.multipliedBy(6);
+
+    /** Without a heartbeat for so long, a cell is silent. */
+    public static final Duration SILENCE = Membership.BEAT.multipliedBy(6);
+
     private static final Key VERSION = Rows.SPACE.key("topology");
 
     private final Clock clock;
@@ -193,6 +196,24 @@ public final class CellRegistry {
                     "The cell '%s' has no node yet: start one, or remove the cell".formatted(name));
         }
         return put(tx, cell.in(isCordoned ? Cell.State.CORDONED : Cell.State.READY));
+    }
+
+    /**
+     * Suspends the automatic replacement of a cell's instance for a time from now; zero ends that.
+     */
+    public Cell maintain(Transaction tx, String name, Duration time) {
+        Cell cell = require(tx, name);
+        tx.put(
+                Rows.SPACE.key("maintenance", cell.number()),
+                Tuple.of(clock.millis() + time.toMillis()));
+        return cell;
+    }
+
+    /** The end of a cell's maintenance; empty outside of one. */
+    public Optional<Instant> maintainedUntil(Reader reader, int cell) {
+        return reader.get(Rows.SPACE.key("maintenance", cell))
+                .map(row -> Instant.ofEpochMilli(row.tuple().number(0)))
+                .filter(clock.instant()::isBefore);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,13 @@ public final class Directory {
             new Method<>("registry.explain", Wish.class, Explanation.class);
     static final Method<Boolean, Boolean> PING =
             new Method<>("cell.ping", Boolean.class, Boolean.class);
+    private static final Method<Integer, Boolean> WITNESS =
+            new Method<>("cell.witness", Integer.class, Boolean.class);
     private static final int PINGS_MAX = 3;
+
+    /** A witness answers within the time limit of the call that has asked it. */
+    private static final Duration WITNESS_WAIT = Duration.ofSeconds(3);
+
     private final CellLink link;
     private final Placements placements;
     // maintenance runs on the calling thread, which keeps simulations deterministic
@@ -71,6 +78,7 @@ public final class Directory {
         this.placements = placements;
         link.onSuccession(() -> List.of(free, routes, names).forEach(Cache::invalidateAll));
         link.serve(PING, Function.identity());
+        link.serve(WITNESS, cell -> answers(cell, WITNESS_WAIT));
         if (link.isControl()) {
             serve(store, RESOLVE, this::find);
             serve(
@@ -204,14 +212,25 @@ public final class Directory {
                 .filter(each -> each.refusal().isEmpty())
                 .map(each -> each.cell().number())
                 .limit(PINGS_MAX)
-                .filter(this::answers)
+                .filter(cell -> answers(cell, CellLink.SHORT))
                 .findFirst()
                 .orElseGet(() -> explanation.require(name).number());
     }
 
-    private boolean answers(int cell) {
+    /**
+     * Asks a cell whether it reaches another one: the indirect probe of SWIM (Das et al., DSN
+     * 2002).
+     *
+     * @throws HedgerowException UNAVAILABLE if the witness does not answer
+     */
+    public boolean reaches(int witness, int cell) {
+        return link.call(witness, WITNESS, cell);
+    }
+
+    private boolean answers(int cell, Duration timeout) {
         try {
-            return link.call(cell, PING, true);
+            var _ = link.call(cell, PING.name(), Rows.JSON.writeValueAsBytes(true), timeout);
+            return true;
         } catch (HedgerowException _) {
             return false;
         }

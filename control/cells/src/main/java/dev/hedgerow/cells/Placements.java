@@ -107,7 +107,7 @@ public final class Placements {
     /** Where a new graph would go now, and why. Changes nothing. */
     public Explanation explain(Reader reader, String tenant, String name, Requirements wanted) {
         return wanted.parent().isEmpty()
-                ? allocator.explain(reader, name, wanted)
+                ? allocator.explain(reader, tenant, name, wanted)
                 : allocator.only(
                         reader,
                         cells.require(reader, parent(reader, tenant, wanted.parent().get()).cell()),
@@ -190,6 +190,7 @@ public final class Placements {
                         .only(tx.snapshot(), cells.require(tx, number), wanted)
                         .require(intent.name());
         if (parent.isEmpty()) {
+            allocator.requireOpen(tx, intent.tenant(), cell.tier());
             limitSlots(tx, cell);
         }
         return new Placement(

@@ -19,6 +19,7 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -179,6 +180,14 @@ public final class Machines {
         return List.of(replace, create, grow, snapshot, deleteSnapshot);
     }
 
+    /**
+     * @param after how long an instance that still runs must have been silent
+     * @param origin of the replacements
+     */
+    public AutomaticReplacement automatic(Duration after, Origin origin) {
+        return new AutomaticReplacement(this, replace, operations, after, origin);
+    }
+
     /** Asks the provider. */
     public Inventory inventory() {
         Provider provider = context.provider();
@@ -199,7 +208,8 @@ public final class Machines {
     public OperationId start(Transaction tx, Change change, Inventory known, Origin origin) {
         return switch (change) {
             case Change.Replace wanted ->
-                    operations.enqueue(tx, replace, replacement(tx, wanted, known), origin);
+                    operations.enqueue(
+                            tx, replace, replacement(tx, wanted, known, Optional.empty()), origin);
             case Change.Create wanted ->
                     operations.enqueue(tx, create, creation(tx, wanted, known), origin);
             case Change.Grow(VolumeId volume, int size) -> {
@@ -241,7 +251,7 @@ public final class Machines {
         };
     }
 
-    private boolean isBusy(Reader reader, InstanceId machine) {
+    boolean isBusy(Reader reader, InstanceId machine) {
         return operations.inFlight(reader, Target.exclusive("instance", machine.value()));
     }
 
@@ -250,8 +260,8 @@ public final class Machines {
                 .filter(each -> known.state(each).equals(state) && !isBusy(reader, each.id()));
     }
 
-    private ReplaceInstance.Request replacement(
-            Reader reader, Change.Replace wanted, Inventory known) {
+    ReplaceInstance.Request replacement(
+            Reader reader, Change.Replace wanted, Inventory known, Optional<Long> silentSince) {
         if (isBusy(reader, wanted.instance())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
@@ -283,7 +293,8 @@ public final class Machines {
                 disk.id().value(),
                 wanted.instance().value(),
                 spare.id().value(),
-                disk.epoch() + 1);
+                disk.epoch() + 1,
+                silentSince);
     }
 
     private VolumeOperation.Create creation(Reader reader, Change.Create wanted, Inventory known) {

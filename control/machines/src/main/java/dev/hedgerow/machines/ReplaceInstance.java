@@ -1,5 +1,6 @@
 package dev.hedgerow.machines;
 
+import dev.hedgerow.cells.CellRegistry;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -11,6 +12,7 @@ import dev.hedgerow.operations.Priority;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.Reader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,12 +31,23 @@ import java.util.stream.Stream;
  * all its graphs.
  */
 record ReplaceInstance(Machines.Context context) implements OperationType<ReplaceInstance.Request> {
+    /** Its history is what the limits of {@link AutomaticReplacement} count. */
+    static final Target ALL = Target.shared("fleet", "replacements");
+
     private static final int NAMED_MAX = 100;
 
     /**
      * @param epoch of the new attachment
+     * @param silentSince for an automatic one: the last heartbeat, in epoch milliseconds
      */
-    record Request(int cell, String cellName, String volume, String from, String to, long epoch) {}
+    record Request(
+            int cell,
+            String cellName,
+            String volume,
+            String from,
+            String to,
+            long epoch,
+            Optional<Long> silentSince) {}
 
     /**
      * Numbers of graphs, and the first of each kind.
@@ -81,7 +94,8 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
         return List.of(
                 Target.exclusive("instance", request.from()),
                 Target.exclusive("instance", request.to()),
-                Target.shared("volume", request.volume()));
+                Target.shared("volume", request.volume()),
+                ALL);
     }
 
     @Override
@@ -89,6 +103,9 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
         var volume = new VolumeId(request.volume());
         var to = new InstanceId(request.to());
         Poll poll = context.poll(steps);
+        request.silentSince()
+                .ifPresent(heard ->
+                        steps.commit("check the silence", tx -> requireSilent(tx, request, heard)));
         // one step, because a service manager can start the instance again in between
         steps.run(
                 "stop and detach", () -> release(volume, new InstanceId(request.from()), to, poll));
@@ -130,6 +147,21 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                                     String.join(". ", report.problems())));
         }
         steps.output(report);
+    }
+
+    private void requireSilent(Reader reader, Request request, long heard) {
+        CellRegistry registry = context.cells().registry();
+        if (registry.status(reader, registry.require(reader, request.cell()))
+                                .heard()
+                                .orElseThrow()
+                                .toEpochMilli()
+                        != heard
+                || registry.maintainedUntil(reader, request.cell()).isPresent()) {
+            throw HedgerowException.of(
+                    Failure.PRECONDITION_FAILED,
+                    "The cell %s was heard again, or is in maintenance, so %s stays. Nothing was stopped"
+                            .formatted(request.cellName(), request.from()));
+        }
     }
 
     private void release(VolumeId volume, InstanceId from, InstanceId to, Poll poll) {

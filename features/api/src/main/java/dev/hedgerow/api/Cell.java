@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param silent whether its heartbeats are missing
  * @param graphs its taken slots: with deleted and arriving graphs, without subgraphs
  * @param memoryBytes of the graphs that are loaded for queries
+ * @param maintainedUntil until then, its instance is not replaced automatically
+ * @param replacementBlocked the rule that keeps its silent instance from being replaced
  * @param token for {@code hedgerow up --cell-token}, valid once within an hour. Only the first
  *     response to the creation contains it.
  */
@@ -30,6 +32,8 @@ public record Cell(
         long freeBytes,
         long memoryBytes,
         Optional<Instant> heartbeatAt,
+        Optional<Instant> maintainedUntil,
+        Optional<String> replacementBlocked,
         Optional<Operation> lastOperation,
         Optional<String> token) {
     /** A node of a cell. */
@@ -47,15 +51,27 @@ public record Cell(
     public record CreateCell(String name, Optional<String> tier) {}
 
     /**
+     * A request to suspend automatic replacement.
+     *
+     * @param seconds from now; 0 ends the maintenance
+     */
+    public record Maintenance(@Constraint(min = 0, max = 2_592_000) int seconds) {}
+
+    /**
      * A class of cells, with the limits of the graphs in them.
      *
      * @param slots graphs in one cell
      * @param graphBytes of one graph on disk, with its history; absent for no limit
      * @param queryBytes the working memory of one token on one node; absent for the limit of the
      *     node
+     * @param tenants that may create graphs in it; absent for all. Only the operator sees them.
      */
     public record Tier(
-            String name, int slots, Optional<Long> graphBytes, Optional<Long> queryBytes) {}
+            String name,
+            int slots,
+            Optional<Long> graphBytes,
+            Optional<Long> queryBytes,
+            Optional<List<String>> tenants) {}
 
     /** All tiers, by name. */
     public record Tiers(List<Tier> tiers) {}
@@ -64,11 +80,13 @@ public record Cell(
      * All limits of a tier.
      *
      * @param slots default: 100,000
+     * @param tenants that may create graphs in it; default: all
      */
     public record PutTier(
             @Constraint(min = 1, max = 1_000_000) Optional<Integer> slots,
             Optional<Long> graphBytes,
-            Optional<Long> queryBytes) {}
+            Optional<Long> queryBytes,
+            Optional<List<String>> tenants) {}
 
     /**
      * Where a new graph may be placed. All that are given must hold.

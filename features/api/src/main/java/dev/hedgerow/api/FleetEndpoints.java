@@ -35,6 +35,12 @@ public interface FleetEndpoints {
     Endpoint<OfCell, Cell> UNCORDON_CELL =
             Endpoint.post("/v1/cells/{cell}/uncordon", OfCell.class, Cell.class);
 
+    /** For a time, the instance of the cell is not replaced automatically. */
+    Endpoint<MaintainCellRequest, Cell> MAINTAIN_CELL =
+            Endpoint.post("/v1/cells/{cell}/maintain", MaintainCellRequest.class, Cell.class);
+
+    record MaintainCellRequest(String cell, Cell.Maintenance body) {}
+
     /**
      * Cordons a cell and moves its graphs to the others of its tier. It fails with {@code
      * no_capacity} unless all fit.

@@ -25,6 +25,7 @@ public final class Archives implements Feature {
     /** Has the records of this feature, and those of moves. */
     public static final Subspace SPACE = new Subspace(32, "archives");
 
+    private static final int OVERDUE_INTERVALS = 3;
     private static final Duration WAKE_WAIT = Duration.ofSeconds(20);
     private static final Duration IDLE = Duration.ofMinutes(1);
 
@@ -123,6 +124,22 @@ public final class Archives implements Feature {
     @Override
     public void close() {
         chores.forEach(Chore::close);
+    }
+
+    /** The age of the cell's last backup, if it has missed three scheduled ones. */
+    public Optional<Duration> overdue() {
+        return core.egress()
+                .archive()
+                .backupInterval()
+                .flatMap(interval ->
+                        cellBackedUp
+                                .map(known ->
+                                        Duration.between(
+                                                CellBackup.last(core.store()).orElse(known),
+                                                core.store().time()))
+                                .filter(age ->
+                                        age.compareTo(interval.multipliedBy(OVERDUE_INTERVALS))
+                                                > 0));
     }
 
     public Hibernation hibernation() {

@@ -2,6 +2,7 @@ package dev.hedgerow.automation;
 
 import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Operation;
+import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
@@ -289,7 +290,7 @@ final class AutomationUseCases {
                 request.graph()
                         .map(each ->
                                 authorizer.graph(principal, Privilege.READ, "read a graph", each));
-        Optional<String> branch = branch(request, events);
+        Optional<String> branch = branch(principal, request, events);
         Optional<CommitTimestamp> head = branch.map(each -> graph.orElseThrow().head(each));
         var random = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(random);
@@ -324,9 +325,19 @@ final class AutomationUseCases {
         return view(made, Optional.of("whsec_" + key));
     }
 
-    private static Optional<String> branch(Automation.PutWebhook request, List<EventType> events) {
+    private static Optional<String> branch(
+            Principal principal, Automation.PutWebhook request, List<EventType> events) {
         if (events.isEmpty()) {
             throw invalid("A webhook needs at least one event");
+        }
+        for (EventType type : events) {
+            if (type.isOfFleet()
+                    && (request.graph().isPresent()
+                            || !principal.tenant().equals(AccessTokens.TENANT))) {
+                throw invalid(
+                        "The event %s is only for webhooks of the operator that have no graph"
+                                .formatted(type.word()));
+            }
         }
         boolean commits = events.contains(EventType.BRANCH_COMMITTED);
         if (commits ? request.graph().isEmpty() : request.branch().isPresent()) {

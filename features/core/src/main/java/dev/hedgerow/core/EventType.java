@@ -10,6 +10,12 @@ public enum EventType {
     OPERATION_FAILED,
     SOURCE_FAILED,
     INSTANCE_REPLACED,
+    CELL_SILENT,
+    CELL_RECOVERED,
+    REPLACEMENT_BLOCKED,
+    BACKUP_OVERDUE,
+    DISK_LOW,
+    FLEET_DIFFERS,
     GRAPH_STALE,
     REVIEW_OPENED,
     REVIEW_RETURNED,
@@ -17,6 +23,21 @@ public enum EventType {
     REVIEW_MERGED,
     REVIEW_CLOSED,
     BRANCH_COMMITTED;
+
+    /** Whether it has no graph, and only the operator's tenant gets it. */
+    public boolean isOfFleet() {
+        return switch (this) {
+            case INSTANCE_REPLACED,
+                    CELL_SILENT,
+                    CELL_RECOVERED,
+                    REPLACEMENT_BLOCKED,
+                    BACKUP_OVERDUE,
+                    DISK_LOW,
+                    FLEET_DIFFERS ->
+                    true;
+            default -> false;
+        };
+    }
 
     /** Such as {@code graph.stale}. */
     public String word() {

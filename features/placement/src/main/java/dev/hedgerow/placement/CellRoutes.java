@@ -43,6 +43,8 @@ final class CellRoutes {
                                 FleetEndpoints.UNCORDON_CELL,
                                 (call, request) -> cordon(call, request, false))
                         .needs(Privilege.ADMINISTER, "change the fleet"),
+                Route.of(FleetEndpoints.MAINTAIN_CELL, this::maintain)
+                        .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.DRAIN_CELL, this::drain)
                         .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.PLAN_MOVES, this::plan),
@@ -76,6 +78,11 @@ final class CellRoutes {
 
     private Cell cordon(Call call, OfCell request, boolean isCordoned) {
         return fleet.cordon(call.principal(), request.cell(), isCordoned, call.key());
+    }
+
+    private Cell maintain(Call call, FleetEndpoints.MaintainCellRequest request) {
+        return fleet.maintain(
+                call.principal(), request.cell(), request.body().seconds(), call.key());
     }
 
     private Cell.PlacementPage graphs(Call call, ListCellGraphsRequest request) {
@@ -123,7 +130,8 @@ final class CellRoutes {
                         request.tier(),
                         body.slots().orElse(Tier.STANDARD.slots()),
                         body.graphBytes().orElse(0L),
-                        body.queryBytes().orElse(0L));
+                        body.queryBytes().orElse(0L),
+                        body.tenants());
         return view(fleet.putTier(call.principal(), tier, call.key()));
     }
 
@@ -156,6 +164,7 @@ final class CellRoutes {
                 tier.name(),
                 tier.slots(),
                 Optional.of(tier.graphBytes()).filter(bytes -> bytes > 0),
-                Optional.of(tier.queryBytes()).filter(bytes -> bytes > 0));
+                Optional.of(tier.queryBytes()).filter(bytes -> bytes > 0),
+                tier.tenants());
     }
 }

@@ -27,10 +27,12 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.machines.AutomaticReplacement;
 import dev.hedgerow.machines.Inventory;
 import dev.hedgerow.machines.Machines;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Store;
@@ -335,6 +337,12 @@ final class ClusterUseCases {
                 .latest(Target.shared(kind, id))
                 .filter(each -> each.origin().tenant().equals(principal.tenant()))
                 .map(OperationViews::withoutSteps);
+    }
+
+    /** Empty without a provider. */
+    Optional<AutomaticReplacement> automatic(Duration after) {
+        return machines.map(
+                each -> each.automatic(after, Origin.of("replace-after", AccessTokens.TENANT)));
     }
 
     /** The operations of the provider, for the runner. */

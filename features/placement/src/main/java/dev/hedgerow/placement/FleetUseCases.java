@@ -9,6 +9,7 @@ import dev.hedgerow.cells.Explanation;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Tier;
+import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
@@ -24,6 +25,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -91,6 +93,9 @@ final class FleetUseCases {
                 load.free(),
                 load.queryMemory(),
                 status.heard().map(ResponseFormats::time),
+                read(now -> cells.registry().maintainedUntil(now, status.cell().number()))
+                        .map(ResponseFormats::time),
+                read(now -> FleetHealth.blocked(now, status.cell().number())),
                 core.operations()
                         .latest(Target.shared("cell", status.cell().name()))
                         .map(OperationViews::withoutSteps),
@@ -130,6 +135,19 @@ final class FleetUseCases {
                         key,
                         (isCordoned ? "cordon " : "uncordon ") + name,
                         tx -> cells.registry().cordon(tx, name, isCordoned).number()),
+                Optional.empty());
+    }
+
+    public Cell maintain(Principal principal, String name, int seconds, Optional<String> key) {
+        return view(
+                change(
+                        principal,
+                        key,
+                        "maintain %s for %d s".formatted(name, seconds),
+                        tx ->
+                                cells.registry()
+                                        .maintain(tx, name, Duration.ofSeconds(seconds))
+                                        .number()),
                 Optional.empty());
     }
 
@@ -241,10 +259,24 @@ final class FleetUseCases {
         return new OperationId(change(principal, key, type.kind() + " " + request, enqueue).text());
     }
 
-    /** Tenants choose among them, so every token for a whole tenant can list them. */
+    /**
+     * Tenants choose among them, so every token for a whole tenant can list those that are open to
+     * it.
+     */
     public List<Tier> tiers(Principal principal) {
         authorizer.checkTenant(principal, Privilege.READ, "list tiers");
-        return read(cells.registry()::tiers);
+        List<Tier> all = read(cells.registry()::tiers);
+        return principal.tenant().equals(AccessTokens.TENANT)
+                ? all
+                : all.stream()
+                        .filter(each -> each.isOpenTo(principal.tenant()))
+                        .map(each ->
+                                new Tier(
+                                        each.name(),
+                                        each.slots(),
+                                        each.graphBytes(),
+                                        each.queryBytes()))
+                        .toList();
     }
 
     public Tier putTier(Principal principal, Tier tier, Optional<String> key) {

@@ -10,6 +10,7 @@ import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.fleet.Fleet;
+import dev.hedgerow.machines.AutomaticReplacement;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.operations.OperationType;
@@ -36,18 +37,24 @@ public final class GraphPlacement implements Feature {
     private final RestoredCell restored;
     private final FleetUseCases fleet;
     private final ClusterUseCases cluster;
+    private final Archives archives;
+    private final FleetHealth health;
+    private final Optional<AutomaticReplacement> replacement;
     private final List<Chore> chores = new CopyOnWriteArrayList<>();
 
     /**
      * @param instances the instances and volumes of this cell
      * @param provider of machines; empty if the operator starts them
+     * @param replaceAfter empty if the operator starts each replacement
      */
     public GraphPlacement(
             Core core,
             Archives archives,
             Events events,
             Fleet instances,
-            Optional<Provider> provider) {
+            Optional<Provider> provider,
+            Optional<Duration> replaceAfter) {
+        this.archives = archives;
         this.core = core;
         CellLink link = core.cells().link();
         Path data =
@@ -68,6 +75,8 @@ public final class GraphPlacement implements Feature {
         eraseCopy = new EraseCopy(core, moves, archives.hibernation());
         fleet = new FleetUseCases(core, instances, move);
         cluster = new ClusterUseCases(core, instances, events, provider);
+        health = new FleetHealth(core, events);
+        replacement = replaceAfter.flatMap(cluster::automatic);
     }
 
     @Override
@@ -109,7 +118,9 @@ public final class GraphPlacement implements Feature {
                         List.of(Moves.keys()),
                         IDLE,
                         () -> moves.settle(core.leads())));
+        watch("alerts", () -> health.check(archives::overdue, fleet::findings));
         if (core.cells().link().isControl()) {
+            replacement.ifPresent(each -> watch("replacements", () -> health.repair(each)));
             chores.add(
                     new Chore(
                             core.engine(),
@@ -118,6 +129,19 @@ public final class GraphPlacement implements Feature {
                             IDLE,
                             move::settle));
         }
+    }
+
+    private void watch(String name, Runnable round) {
+        chores.add(
+                new Chore(
+                        core.engine(),
+                        name,
+                        List.of(),
+                        FleetHealth.ROUND,
+                        () -> {
+                            round.run();
+                            return false;
+                        }));
     }
 
     @Override

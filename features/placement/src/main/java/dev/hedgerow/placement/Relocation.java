@@ -3,6 +3,7 @@ package dev.hedgerow.placement;
 import dev.hedgerow.cells.Balancer;
 import dev.hedgerow.cells.Cell;
 import dev.hedgerow.cells.CellRegistry;
+import dev.hedgerow.cells.FanOut;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.kernel.Failure;
@@ -16,17 +17,24 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Reader;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Operation of the control cell that drains a cell, or rebalances the fleet. It plans from the
  * placements as they are, so a later attempt continues an earlier one. Each move is a child
- * operation on this worker: waiting for other workers could take the last one.
+ * operation of this worker: waiting for other workers could take the last one.
  */
 final class Relocation implements OperationType<Relocation.Request> {
     /** One plan at a time, and no comparison in the middle of one. */
@@ -34,6 +42,9 @@ final class Relocation implements OperationType<Relocation.Request> {
 
     /** So many failures are not the fault of single graphs. */
     private static final int FAILURES_MAX = 10;
+
+    /** Moves at once, each to another cell. */
+    private static final int LANES = 4;
 
     private final Core core;
     private final MoveGraph move;
@@ -107,42 +118,74 @@ final class Relocation implements OperationType<Relocation.Request> {
     private Report relocate(Request request, Steps steps) {
         List<Balancer.Transfer> plan = read(now -> plan(now, request));
         long total = plan.stream().mapToLong(Balancer.Transfer::graphs).sum();
-        var failed = new LinkedHashMap<GraphId, String>();
-        long moved = 0;
-        for (Balancer.Transfer transfer : plan) {
-            List<Placement> graphs =
-                    read(now ->
-                            roots(now, transfer.from())
-                                    .filter(row ->
-                                            row.state() == Placement.State.ACTIVE
-                                                    && !failed.containsKey(row.graph()))
-                                    .limit(transfer.graphs())
-                                    .toList());
-            for (int i = 0; i < graphs.size() && failed.size() < FAILURES_MAX; i++) {
-                Placement graph = graphs.get(i);
-                steps.progress().at(moved, total, "graphs");
-                try {
-                    move(graph, transfer.to(), steps);
-                    moved++;
-                } catch (HedgerowException e) {
-                    steps.progress().check();
-                    failed.put(graph.graph(), graph.name() + ": " + e.getMessage());
-                }
-            }
-        }
+        var failed = new ConcurrentSkipListMap<GraphId, String>();
+        var moved = new AtomicLong();
+        var lanes = new Semaphore(LANES, true);
+        var reports = new ReentrantLock();
+        Map<Cell, List<Placement>> arrivals = read(now -> arrivals(now, plan));
+        var _ =
+                FanOut.ask(
+                        core.environment().threads(),
+                        arrivals.keySet(),
+                        to -> {
+                            for (Placement graph : arrivals.getOrDefault(to, List.of())) {
+                                lanes.acquireUninterruptibly();
+                                try {
+                                    if (failed.size() < FAILURES_MAX) {
+                                        report(reports, steps, moved.get(), total);
+                                        move(graph, to, steps);
+                                        moved.incrementAndGet();
+                                    }
+                                } catch (HedgerowException e) {
+                                    failed.put(graph.graph(), graph.name() + ": " + e.getMessage());
+                                } finally {
+                                    lanes.release();
+                                }
+                            }
+                            return to;
+                        });
+        steps.progress().check();
         if (!failed.isEmpty()
                 || (request.drain().isPresent() && !read(now -> plan(now, request)).isEmpty())) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
                     "%,d of %,d graphs have moved, and the others stay where they are. %s"
                             .formatted(
-                                    moved,
+                                    moved.get(),
                                     total,
                                     failed.isEmpty()
                                             ? "They are being created or moved"
                                             : String.join("; ", failed.values())));
         }
-        return new Report(moved);
+        return new Report(moved.get());
+    }
+
+    /** The graphs for each destination. */
+    private Map<Cell, List<Placement>> arrivals(Reader reader, List<Balancer.Transfer> plan) {
+        var arrivals = new LinkedHashMap<Cell, List<Placement>>();
+        var taken = new HashSet<GraphId>();
+        for (Balancer.Transfer transfer : plan) {
+            List<Placement> graphs =
+                    roots(reader, transfer.from())
+                            .filter(row ->
+                                    row.state() == Placement.State.ACTIVE
+                                            && !taken.contains(row.graph()))
+                            .limit(transfer.graphs())
+                            .toList();
+            graphs.forEach(row -> taken.add(row.graph()));
+            arrivals.computeIfAbsent(transfer.to(), _ -> new ArrayList<>()).addAll(graphs);
+        }
+        return arrivals;
+    }
+
+    /** The progress of a step is not thread-safe. */
+    private static void report(Lock turn, Steps steps, long moved, long total) {
+        turn.lock();
+        try {
+            steps.progress().at(moved, total, "graphs");
+        } finally {
+            turn.unlock();
+        }
     }
 
     private void move(Placement graph, Cell to, Steps parent) {

@@ -1,6 +1,6 @@
 package dev.hedgerow.torture;
 
-import dev.hedgerow.api.Cell;
+import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
@@ -22,12 +22,9 @@ import dev.hedgerow.torture.workload.SetWorkload;
 import dev.hedgerow.torture.workload.TransferWorkload;
 import dev.hedgerow.torture.workload.Workload;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -35,13 +32,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Graphs move between three cells of one node each and hibernate, while processes are killed and
- * paused. Every node has clients, and serves a graph itself if it owns it. So two owners would show
- * as an anomaly.
+ * Graphs move between the cells of a {@link PackagedFleet}, hibernate and are backed up, while
+ * processes are killed and paused, and two instances are replaced automatically. Every node has
+ * clients, and serves a graph itself if it owns it. So two owners would show as an anomaly.
  */
 record CellTorture(
         Path distribution, Path folder, Environment environment, Consumer<String> progress) {
-    private static final List<String> CELLS = List.of("control", "east", "west");
+    private static final List<String> CELLS = PackagedFleet.CELLS;
     private static final List<String> GRAPHS =
             List.of(
                     GraphRegisters.GRAPH,
@@ -49,7 +46,6 @@ record CellTorture(
                     GraphSets.GRAPH,
                     GraphLists.GRAPH,
                     BoltAccounts.GRAPH);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /**
      * Returns the sizes of the histories, and the number of each event.
@@ -57,48 +53,17 @@ record CellTorture(
      * @throws InvariantViolation if no order of the operations explains what the clients saw
      */
     String run(Duration time, long seed) throws IOException {
-        var nodes = new ArrayList<PackagedNode>();
-        String archive = Files.createDirectories(folder.resolve("archive")).toString();
-        try {
-            for (String cell : CELLS) {
-                var flags =
-                        new ArrayList<>(
-                                List.of(
-                                        "--dynamodb-port",
-                                        "0",
-                                        "--bolt-port",
-                                        "0",
-                                        "--archive-location",
-                                        archive));
-                if (!nodes.isEmpty()) {
-                    flags.addAll(
-                            List.of(
-                                    "--cell-token",
-                                    nodes.getFirst()
-                                            .client(PATIENCE)
-                                            .call(
-                                                    FleetEndpoints.CREATE_CELL,
-                                                    new Cell.CreateCell(cell, Optional.empty()))
-                                            .token()
-                                            .orElseThrow()));
-                }
-                var node = new PackagedNode(distribution, folder.resolve(cell), environment, flags);
-                nodes.add(node);
-                node.start();
-                node.keepPort();
-                Files.writeString(
-                        node.data().resolve("token"), nodes.getFirst().token().orElseThrow());
+        try (var fleet = new PackagedFleet(distribution, folder, environment)) {
+            fleet.start();
+            try (var endpoints = new Endpoints(fleet.nodes(), false)) {
+                return run(fleet, endpoints, time, new SplittableRandom(seed));
             }
-            try (var endpoints = new Endpoints(nodes, false)) {
-                return run(nodes, endpoints, time, new SplittableRandom(seed));
-            }
-        } finally {
-            nodes.forEach(PackagedNode::close);
         }
     }
 
     private String run(
-            List<PackagedNode> nodes, Endpoints endpoints, Duration time, RandomGenerator random) {
+            PackagedFleet fleet, Endpoints endpoints, Duration time, RandomGenerator random)
+            throws IOException {
         List<Workload> workloads =
                 List.of(
                         new RegisterWorkload("registers, REST and Cypher", new GraphRegisters()),
@@ -108,13 +73,21 @@ record CellTorture(
                         new SetWorkload("sets and write skew, Cypher", new GraphSets()));
         var clients = new Clients(environment, endpoints);
         workloads.forEach(workload -> workload.prepare(endpoints.get(0)));
-        workloads.forEach(workload -> clients.start(workload, 6, 3));
+        workloads.forEach(workload -> clients.start(workload, 6, 6));
         var events = new TreeMap<String, Integer>();
+        int lost = 0;
         try {
             for (Deadline end = environment.clock().deadline(time);
                     !end.passed(environment.clock()); ) {
+                // after each third of the time; a cell is replaced once an hour
+                if (lost < 2
+                        && end.left(environment.clock())
+                                        .compareTo(time.dividedBy(3).multipliedBy(2L - lost))
+                                < 0) {
+                    lose(fleet, endpoints, ++lost);
+                }
                 String graph = GRAPHS.get(random.nextInt(GRAPHS.size()));
-                String event = round(nodes, endpoints, clients, graph, random);
+                String event = round(fleet, endpoints, clients, graph, random);
                 progress.accept(graph + ": " + event);
                 events.merge(event, 1, Integer::sum);
                 clients.readEverywhere(node -> workloads.getFirst().read(node, random));
@@ -123,7 +96,7 @@ record CellTorture(
             clients.stop();
         }
         workloads.forEach(workload -> clients.readEverywhere(workload::readAll));
-        for (String kind : List.of("move-graph", "hibernate-graph")) {
+        for (String kind : List.of("move-graph", "hibernate-graph", "back-up-graph")) {
             InvariantViolation.unless(
                     events.containsKey(kind + " succeeded"),
                     "no %s has succeeded: %s",
@@ -136,13 +109,25 @@ record CellTorture(
                 + events;
     }
 
+    private void lose(PackagedFleet fleet, Endpoints endpoints, int node) throws IOException {
+        Duration took = fleet.lose(node, node == 1 ? PackagedNode::kill : PackagedNode::pause);
+        endpoints.connect(node, fleet.nodes().get(node));
+        progress.accept(
+                "%s: replaced %d s after %s"
+                        .formatted(
+                                CELLS.get(node),
+                                took.toSeconds(),
+                                node == 1 ? "SIGKILL" : "SIGSTOP"));
+    }
+
     private String round(
-            List<PackagedNode> nodes,
+            PackagedFleet fleet,
             Endpoints endpoints,
             Clients clients,
             String graph,
             RandomGenerator random) {
-        HedgerowClient control = nodes.getFirst().client(PATIENCE);
+        List<PackagedNode> nodes = fleet.nodes();
+        HedgerowClient control = fleet.control();
         Clock clock = environment.clock();
         boolean hibernates = random.nextInt(5) == 0;
         if (hibernates) {
@@ -151,19 +136,8 @@ record CellTorture(
         }
         clock.sleep(Duration.ofMillis(500));
         try {
-            int to =
-                    (CELLS.indexOf(
-                                            control.call(
-                                                            FleetEndpoints.SHOW_PLACEMENT,
-                                                            new OfGraph(graph))
-                                                    .cell())
-                                    + 1
-                                    + random.nextInt(2))
-                            % CELLS.size();
             Operation started =
-                    hibernates
-                            ? control.graphs().hibernate(graph)
-                            : control.graphs().move(graph, CELLS.get(to));
+                    hibernates ? control.graphs().hibernate(graph) : start(control, graph, random);
             clock.sleep(Duration.ofMillis(random.nextInt(300)));
             int victim = random.nextInt(nodes.size());
             PackagedNode node = nodes.get(victim);
@@ -203,5 +177,16 @@ record CellTorture(
         InvariantViolation.unless(
                 size.writes() > 0 && size.reads() > 0, "nothing to check in %s", size);
         return size;
+    }
+
+    private static Operation start(HedgerowClient control, String graph, RandomGenerator random) {
+        if (random.nextInt(5) == 0) {
+            return control.call(ArchiveEndpoints.BACK_UP_GRAPH, new OfGraph(graph));
+        }
+        int from =
+                CELLS.indexOf(
+                        control.call(FleetEndpoints.SHOW_PLACEMENT, new OfGraph(graph)).cell());
+        return control.graphs()
+                .move(graph, CELLS.get((from + random.nextInt(1, CELLS.size())) % CELLS.size()));
     }
 }

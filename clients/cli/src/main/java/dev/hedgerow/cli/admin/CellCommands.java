@@ -6,6 +6,7 @@ import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.FleetEndpoints.OfCell;
 import dev.hedgerow.cli.command.OperationCommands;
+import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
@@ -88,9 +89,17 @@ public final class CellCommands implements PlainCommand.Group {
             table.row(
                     cell.name(),
                     Integer.toString(cell.number()),
-                    cell.silent()
-                            ? "silent since " + TextFormat.moment(cell.heartbeatAt())
-                            : cell.state(),
+                    (cell.silent()
+                                    ? "silent since " + TextFormat.moment(cell.heartbeatAt())
+                                    : cell.state())
+                            + cell.maintainedUntil()
+                                    .map(_ ->
+                                            ", maintained until "
+                                                    + TextFormat.moment(cell.maintainedUntil()))
+                                    .orElse("")
+                            + cell.replacementBlocked()
+                                    .map(", replacement blocked: "::concat)
+                                    .orElse(""),
                     cell.tier(),
                     cell.members().stream()
                             .map(Cell.Member::zone)
@@ -117,6 +126,33 @@ public final class CellCommands implements PlainCommand.Group {
                 : OperationCommands.watch(
                         session,
                         session.node().call(FleetEndpoints.DRAIN_CELL, new OfCell(name)).id());
+    }
+
+    @Command(
+            name = "maintain",
+            description = "Keep the instance of a cell from being replaced automatically")
+    int maintain(
+            @Parameters(paramLabel = "CELL") String name,
+            @Option(
+                            names = "--for",
+                            paramLabel = "TIME",
+                            defaultValue = "1h",
+                            description = "At most 30d; 0s ends it; default: 1h")
+                    String time) {
+        var body =
+                new Cell.Maintenance(
+                        Math.clamp(
+                                time.equals("0s")
+                                        ? 0
+                                        : TokenCommands.Durations.parse(time).toSeconds(),
+                                0,
+                                Integer.MAX_VALUE));
+        return session.answer(
+                session.node()
+                        .call(
+                                FleetEndpoints.MAINTAIN_CELL,
+                                new FleetEndpoints.MaintainCellRequest(name, body)),
+                cell -> table(List.of(cell)).print(session.terminal()));
     }
 
     private static String state(Cell cell) {

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -47,7 +48,13 @@ public final class TierCommands implements PlainCommand.Group {
                             paramLabel = "MIB",
                             description =
                                     "Working memory of one token on one node; default: the node's limit")
-                    Optional<Integer> memory) {
+                    Optional<Integer> memory,
+            @Option(
+                            names = "--tenants",
+                            paramLabel = "TENANT",
+                            split = ",",
+                            description = "Who may create graphs in it; default: all")
+                    @Nullable List<String> tenants) {
         Cell.Tier tier =
                 session.node()
                         .call(
@@ -57,18 +64,20 @@ public final class TierCommands implements PlainCommand.Group {
                                         new Cell.PutTier(
                                                 slots,
                                                 size.map(mib -> (long) mib << 20),
-                                                memory.map(mib -> (long) mib << 20))));
+                                                memory.map(mib -> (long) mib << 20),
+                                                Optional.ofNullable(tenants))));
         return session.answer(tier, _ -> print(List.of(tier)));
     }
 
     private void print(List<Cell.Tier> tiers) {
-        Table table = Table.of("TIER", ">SLOTS", ">GRAPH SIZE", ">QUERY MEMORY");
+        Table table = Table.of("TIER", ">SLOTS", ">GRAPH SIZE", ">QUERY MEMORY", "TENANTS");
         tiers.forEach(tier ->
                 table.row(
                         tier.name(),
                         TextFormat.count(tier.slots()),
                         tier.graphBytes().map(TextFormat::bytes).orElse("unlimited"),
-                        tier.queryBytes().map(TextFormat::bytes).orElse("the node's")));
+                        tier.queryBytes().map(TextFormat::bytes).orElse("the node's"),
+                        tier.tenants().map(all -> String.join(", ", all)).orElse("")));
         table.print(session.terminal());
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Three cells on this machine. One is on a volume of the local provider, with a spare instance. */
@@ -41,7 +42,7 @@ final class DemoFleet implements DemoNodes {
         this.launcher = launcher;
         this.folder = folder;
         this.environment = environment;
-        this.control = node("control", port);
+        this.control = node("control", port, "--replace-after", "2m");
     }
 
     private NodeProcess node(String name, int port, String... flags) {
@@ -93,21 +94,25 @@ final class DemoFleet implements DemoNodes {
 
     /** Waits for an instance of the provider in a state. */
     private String instance(HedgerowClient client, String state) {
+        return awaitProvider(client, each -> each.state().equals(state), "is " + state).id();
+    }
+
+    private Volume.Machine awaitProvider(
+            HedgerowClient client, Predicate<Volume.Machine> wanted, String what) {
         Clock clock = environment.clock();
         for (Deadline end = clock.deadline(START_MAX);
                 !end.passed(clock);
                 clock.sleep(Duration.ofMillis(100))) {
             Optional<Volume.Machine> found =
                     client.call(FleetEndpoints.SHOW_PROVIDER).instances().stream()
-                            .filter(each -> each.state().equals(state))
+                            .filter(wanted)
                             .findFirst();
             if (found.isPresent()) {
-                return found.get().id();
+                return found.get();
             }
         }
         throw HedgerowException.of(
-                Failure.UNAVAILABLE,
-                "No instance is %s; see the logs in %s".formatted(state, folder));
+                Failure.UNAVAILABLE, "No instance %s; see the logs in %s".formatted(what, folder));
     }
 
     private static void await(HedgerowClient client, Operation started) {
@@ -145,22 +150,25 @@ final class DemoFleet implements DemoNodes {
     @Override
     public void playLast(String graph) {
         out.step(
-                "Kill the node of %s with -9, and give its volume to a spare".formatted(ON_VOLUME),
+                "Kill the node of %s with -9, and type nothing: after 30 s a spare gets its volume"
+                        .formatted(ON_VOLUME),
                 this::replace);
     }
 
     private void replace() {
         HedgerowClient client = control.client(PATIENCE);
         List<String> before = heads(client);
-        String old = instance(client, "attached");
         String spare = instance(client, "spare");
         Objects.requireNonNull(nodes.remove(ON_VOLUME)).kill();
         long begun = out.now();
         await(
                 client,
-                client.call(
-                        FleetEndpoints.START_PROVIDER_TASK,
-                        Volume.ProviderTask.replace(old, Optional.of(spare))));
+                awaitProvider(
+                                client,
+                                each -> each.id().equals(spare) && each.lastOperation().isPresent(),
+                                "gets the volume")
+                        .lastOperation()
+                        .orElseThrow());
         if (!heads(client).equals(before)) {
             throw HedgerowException.of(Failure.CORRUPT, "The graphs differ after the replacement");
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.server.node;
 
+import dev.hedgerow.cells.CellRegistry;
 import dev.hedgerow.machines.Provider;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ public record CellOptions(
         Duration grace,
         Optional<Path> authority,
         Optional<Provider> provider,
+        Optional<Duration> replaceAfter,
         boolean isOnVolume,
         Optional<Role> role) {
     private static final int GRACE_SECONDS_MIN = 10;
@@ -56,6 +58,23 @@ public record CellOptions(
         return role;
     }
 
+    private static Optional<Duration> replaceAfter(ConfigurationReader reader) {
+        NodeOption option = NodeOption.REPLACE_AFTER;
+        if (reader.text(option).equals(option.fallback())) {
+            return Optional.empty();
+        }
+        if (!reader.isSet(NodeOption.PROVIDER)
+                || reader.isSet(NodeOption.ON_VOLUME)
+                || reader.isSet(NodeOption.CELL_TOKEN)) {
+            reader.reject(option, "is for the control cell, with --provider", "set it there");
+        }
+        Optional<Duration> period = EgressReader.period(reader, option);
+        if (period.filter(each -> each.compareTo(CellRegistry.SILENCE) < 0).isPresent()) {
+            reader.reject(option, "is shorter than a cell needs to be silent", "give 30s or more");
+        }
+        return period;
+    }
+
     static CellOptions read(ConfigurationReader reader) {
         Function<NodeOption, Optional<String>> given =
                 option -> Optional.of(reader.text(option)).filter(_ -> reader.isSet(option));
@@ -85,6 +104,7 @@ public record CellOptions(
                 given.apply(NodeOption.TLS_AUTHORITY)
                         .map(file -> reader.directory(NodeOption.TLS_AUTHORITY, file)),
                 VolumeStart.provider(reader),
+                replaceAfter(reader),
                 reader.isSet(NodeOption.ON_VOLUME),
                 role(reader));
     }

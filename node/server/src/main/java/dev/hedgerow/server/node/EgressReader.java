@@ -159,8 +159,12 @@ record EgressReader(ConfigurationReader reader, Path data) {
         if (!isDefault && reader.list(NodeOption.ARCHIVE_LOCATION).isEmpty()) {
             reader.reject(option, "needs a place for archives", "set archive-location");
         }
+        return period(reader, option);
+    }
+
+    static Optional<Duration> period(ConfigurationReader reader, NodeOption option) {
         Optional<Duration> period =
-                Optional.of(text)
+                Optional.of(reader.text(option))
                         .filter(each -> each.matches("[1-9]\\d{0,7}[smhd]"))
                         .map(each -> Duration.parse((each.endsWith("d") ? "P" : "PT") + each))
                         .filter(each -> each.compareTo(Duration.ofDays(366)) <= 0);

@@ -53,7 +53,13 @@ public record Features(
                 reviews,
                 new Sources(core, reviews, events, configuration.workers()),
                 archives,
-                new GraphPlacement(core, archives, events, fleet, configuration.cell().provider()),
+                new GraphPlacement(
+                        core,
+                        archives,
+                        events,
+                        fleet,
+                        configuration.cell().provider(),
+                        configuration.cell().replaceAfter()),
                 new TableAccess(core, tables),
                 new AccessControl(core, configuration.access()));
     }

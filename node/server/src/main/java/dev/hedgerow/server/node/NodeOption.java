@@ -88,6 +88,11 @@ public enum NodeOption {
             "none",
             "local:/DIRECTORY or aws:NAME",
             "Where the fleet gets [volumes](../how-to/operations/volumes.md). The control cell and all nodes with `on-volume` have the same one."),
+    REPLACE_AFTER(
+            "replace-after",
+            "none",
+            "a period such as 2m, from 30s",
+            "In the control cell: [replaces](../how-to/operations/volumes.md#replace-automatically) the instance of a silent cell. One that still runs must have been silent for so long."),
     ON_VOLUME(
             "on-volume",
             "false",

@@ -1382,6 +1382,18 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/cells/{cell}/maintain:
+    post:
+      tags: [Fleet]
+      operationId: maintainCell
+      description: "For a time, the instance of the cell is not replaced automatically."
+      parameters:
+        - {name: cell, in: path, required: true, schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/Maintenance"}}}}
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Cell"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/cells/{cell}/drain:
     post:
       tags: [Fleet]
@@ -2293,6 +2305,8 @@ components:
         freeBytes: {type: integer}
         memoryBytes: {type: integer, description: "Of the graphs that are loaded for queries"}
         heartbeatAt: {type: string, format: date-time}
+        maintainedUntil: {type: string, format: date-time, description: "Until then, its instance is not replaced automatically"}
+        replacementBlocked: {type: string, description: "The rule that keeps its silent instance from being replaced"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
         token: {type: string, description: "For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it."}
     CellMember:
@@ -3212,6 +3226,13 @@ components:
         fence: {type: integer, description: "The fencing token, which grows with each claim"}
         since: {type: string, format: date-time}
         until: {type: string, format: date-time, description: "The end of the lease, unless it is extended"}
+    Maintenance:
+      description: "A request to suspend automatic replacement."
+      type: object
+      required: [seconds]
+      properties:
+        seconds: {type: integer, minimum: 0, maximum: 2592000, description: "From now; 0 ends the maintenance"}
+      additionalProperties: false
     Member:
       description: "A member."
       type: object
@@ -3702,6 +3723,7 @@ components:
         slots: {type: integer, minimum: 1, maximum: 1000000, description: "Default: 100,000"}
         graphBytes: {type: integer}
         queryBytes: {type: integer}
+        tenants: {type: array, items: {type: string}, description: "That may create graphs in it; default: all"}
       additionalProperties: false
     PutWebhook:
       description: "A request to post events to a URL."
@@ -3709,7 +3731,7 @@ components:
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "graph.stale", "review.opened", "review.returned", "review.merged", "review.closed", "branch.committed"]}}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "review.opened", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
         graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
         branch: {type: string, description: "For `branch.committed`; default: `main`"}
       additionalProperties: false
@@ -4440,6 +4462,7 @@ components:
         slots: {type: integer, description: "Graphs in one cell"}
         graphBytes: {type: integer, description: "Of one graph on disk, with its history; absent for no limit"}
         queryBytes: {type: integer, description: "The working memory of one token on one node; absent for the limit of the node"}
+        tenants: {type: array, items: {type: string}, description: "That may create graphs in it; absent for all. Only the operator sees them."}
     Tiers:
       description: "All tiers, by name."
       type: object

@@ -201,6 +201,12 @@ class IdempotencyTest {
                     "POST /v1/cells/{cell}" + action,
                     new Write("/v1/cells/control" + action, "", "/v1/cells/other" + action, ""));
         }
+        put(
+                writes,
+                "POST /v1/cells/{cell}/maintain",
+                "/v1/cells/control/maintain",
+                Map.of("seconds", 600),
+                Map.of("seconds", 0));
         writes.put(
                 "DELETE /v1/cells/{cell}",
                 new Write("/v1/cells/made", null, "/v1/cells/other", null));

@@ -572,6 +572,9 @@ class OpenapiLiveTest {
                             "/v1/provider/operations",
                             Requests.BODIES.get("POST /v1/provider/operations")));
             recorded("listCells", server.get("/v1/cells"));
+            recorded(
+                    "maintainCell",
+                    server.post("/v1/cells/control/maintain", Map.of("seconds", 60)));
             recorded("cordonCell", server.post("/v1/cells/control/cordon", null));
             recorded("uncordonCell", server.post("/v1/cells/control/uncordon", null));
             recorded("listCellGraphs", server.get("/v1/cells/control/graphs"));

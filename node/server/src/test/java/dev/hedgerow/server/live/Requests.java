@@ -142,6 +142,7 @@ final class Requests {
         bodies.put("POST /v1/cells", Map.of("name", "made"));
         bodies.put("POST /v1/cells/{cell}/cordon", "");
         bodies.put("POST /v1/cells/{cell}/uncordon", "");
+        bodies.put("POST /v1/cells/{cell}/maintain", Map.of("seconds", 0));
         bodies.put("POST /v1/cells/{cell}/drain", "");
         bodies.put("POST /v1/fleet/rebalance", "");
         bodies.put("POST /v1/fleet/reconcile", Map.of());

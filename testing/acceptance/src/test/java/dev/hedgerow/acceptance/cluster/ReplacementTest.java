@@ -190,6 +190,34 @@ final class ReplacementTest {
 
     @Test
     @LongTier
+    void killedInstanceIsReplacedWithoutACommandOnceASpareWaits() throws Exception {
+        control.keepPort();
+        control.close();
+        control.addFlags(List.of("--replace-after", "2m"));
+        control.start();
+        run(
+                "webhook",
+                "set",
+                "pager",
+                "http://127.0.0.1:" + receiver.getAddress().getPort(),
+                "--events",
+                "instance.replaced,cell.silent,cell.recovered,replacement.blocked");
+        old.kill();
+
+        assertThat(alerts.take() + alerts.take())
+                .contains("cell.silent", "replacement.blocked", "no free spare");
+        assertThat(run("fleet", "cell", "list")).contains("replacement blocked: spare");
+        var _ = node("spare", "--on-volume").begin();
+
+        assertThat(alerts.take() + alerts.take()).contains("cell.recovered", "instance.replaced");
+        assertServed();
+        assertThat(run("fleet", "cell", "maintain", "east", "--for", "1h"))
+                .contains("maintained until")
+                .doesNotContain("blocked");
+    }
+
+    @Test
+    @LongTier
     void volumeThatDoesNotDetachStaysWithItsInstance() throws Exception {
         begin(node("far", "--on-volume", "--zone", "far"), "spare");
         assertThatThrownBy(() -> replace(oldId))
