@@ -18,5 +18,6 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>harness</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hedgerow</groupId><artifactId>simulation-runtime</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

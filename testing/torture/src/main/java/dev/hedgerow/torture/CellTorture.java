@@ -71,7 +71,7 @@ record CellTorture(
                         new TransferWorkload("transfers, Cypher", new GraphAccounts()),
                         new TransferWorkload("transfers, Bolt", new BoltAccounts()),
                         new SetWorkload("sets and write skew, Cypher", new GraphSets()));
-        var clients = new Clients(environment, endpoints);
+        var clients = new Clients(environment, endpoints, 3_000);
         workloads.forEach(workload -> workload.prepare(endpoints.get(0)));
         workloads.forEach(workload -> clients.start(workload, 6, 6));
         var events = new TreeMap<String, Integer>();

@@ -15,8 +15,6 @@ import java.util.random.RandomGenerator;
 
 /** Threads that send the requests of workloads, each to one node, also while it does not answer. */
 final class Clients {
-    /** The longest time between two requests of a client: the machine is not the bottleneck. */
-    private static final int PAUSE_MILLIS = 600;
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -25,11 +23,17 @@ final class Clients {
 
     private final Environment environment;
     private final Endpoints endpoints;
+    private final int pauseMillis;
     private final List<Task<?>> running = new ArrayList<>();
     private volatile boolean stopped;
     private volatile Deadline idle;
 
-    Clients(Environment environment, Endpoints endpoints) {
+    /**
+     * @param pauseMillis the longest time between two requests of a client, so that the machine is
+     *     not the bottleneck
+     */
+    Clients(Environment environment, Endpoints endpoints, int pauseMillis) {
+        this.pauseMillis = pauseMillis;
         this.environment = environment;
         this.endpoints = endpoints;
         idle = environment.clock().deadline(Duration.ZERO);
@@ -54,7 +58,7 @@ final class Clients {
                                     }
                                     environment
                                             .clock()
-                                            .sleep(Duration.ofMillis(random.nextInt(PAUSE_MILLIS)));
+                                            .sleep(Duration.ofMillis(random.nextInt(pauseMillis)));
                                 }
                             }));
         }

@@ -171,7 +171,7 @@ public final class Torture {
         workloads.add(new TransferWorkload("transfers, Bolt", new BoltAccounts()));
         workloads.add(new SetWorkload("sets and write skew, Cypher", new GraphSets()));
         workloads.add(new SetWorkload("sets and write skew, DynamoDB", new TableSets(environment)));
-        var clients = new Clients(environment, endpoints);
+        var clients = new Clients(environment, endpoints, 600);
         workloads.forEach(workload -> workload.prepare(endpoints.get(0)));
         registers.forEach(workload -> clients.start(workload, 16, 8));
         workloads

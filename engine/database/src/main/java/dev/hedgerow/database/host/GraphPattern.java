@@ -34,23 +34,27 @@ public record GraphPattern(String text) {
 
     /** The same for any text, also for the names of branches. */
     public static boolean matches(String text, String name) {
-        List<String> parts = List.of(text.split("\\*", -1));
-        if (parts.size() == 1) {
+        // allocates nothing: each request tests the patterns of its grants several times
+        int first = text.indexOf('*');
+        if (first < 0) {
             return name.equals(text);
         }
-        int at = parts.getFirst().length();
-        int end = name.length() - parts.getLast().length();
-        if (end < at || !name.startsWith(parts.getFirst()) || !name.endsWith(parts.getLast())) {
+        int last = text.lastIndexOf('*');
+        int end = name.length() - (text.length() - last - 1);
+        if (end < first
+                || !name.regionMatches(0, text, 0, first)
+                || !name.regionMatches(end, text, last + 1, name.length() - end)) {
             return false;
         }
-        for (String part : parts.subList(1, parts.size() - 1)) {
-            int found = name.indexOf(part, at);
-            if (found < 0 || found + part.length() > end) {
-                return false;
+        int at = first;
+        for (int star = first; star < last; star = text.indexOf('*', star + 1)) {
+            int length = text.indexOf('*', star + 1) - star - 1;
+            while (at + length <= end && !name.regionMatches(at, text, star + 1, length)) {
+                at++;
             }
-            at = found + part.length();
+            at += length;
         }
-        return true;
+        return at <= end;
     }
 
     /**

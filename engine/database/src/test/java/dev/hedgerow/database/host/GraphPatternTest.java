@@ -8,8 +8,10 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.testsupport.TestStores;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,31 @@ class GraphPatternTest {
     })
     void asteriskStandsForAnyCharacters(String pattern, String name, boolean matches) {
         assertThat(new GraphPattern(pattern).matches(name)).isEqualTo(matches);
+    }
+
+    @Test
+    void allShortPatternsMatchLikeRegularExpressions() {
+        List<String> names = words("ab", 5);
+        for (String pattern : words("ab*", 6)) {
+            assertThat(names.stream().filter(name -> GraphPattern.matches(pattern, name)).toList())
+                    .as(pattern)
+                    .isEqualTo(
+                            names.stream()
+                                    .filter(
+                                            Pattern.compile(pattern.replace("*", ".*"))
+                                                    .asMatchPredicate())
+                                    .toList());
+        }
+    }
+
+    private static List<String> words(String letters, int lengthMax) {
+        var all = new ArrayList<>(List.of(""));
+        for (int i = 0; all.get(i).length() < lengthMax; i++) {
+            for (String letter : letters.split("", 0)) {
+                all.add(all.get(i) + letter);
+            }
+        }
+        return all;
     }
 
     @Test

@@ -511,7 +511,8 @@ final class LiveServer implements AutoCloseable {
         var deadline = environment.clock().deadline(Duration.ofMinutes(4));
         while (!deadline.passed(environment.clock())) {
             JsonNode seen = get("/v1/operations/" + operation).json();
-            if (Set.of("succeeded", "failed", "cancelled").contains(seen.get("state").asString())) {
+            if (Set.of("succeeded", "failed", "cancelled", "expired")
+                    .contains(seen.get("state").asString())) {
                 return seen;
             }
             environment.clock().sleep(Duration.ofMillis(10));
