@@ -17,3 +17,18 @@ tests:
         exp_samples:
           - {labels: '{alertname="HedgerowNoLeader", job="hedgerow-a"}', value: 1}
           - {labels: '{alertname="HedgerowRequestsFail", job="hedgerow-a"}', value: 1}
+  - name: a backup is old after three of its intervals
+    interval: 1m
+    input_series:
+      - {series: 'hedgerow_backup_age_seconds{job="minutely"}', values: 0+60x20}
+      - {series: 'hedgerow_backup_interval_seconds{job="minutely"}', values: 60x20}
+      - {series: 'hedgerow_backup_age_seconds{job="weekly"}', values: 500000+60x20}
+      - {series: 'hedgerow_backup_interval_seconds{job="weekly"}', values: 604800x20}
+      - {series: 'hedgerow_backup_age_seconds{job="never"}', values: 0x20}
+      - {series: 'hedgerow_backup_interval_seconds{job="never"}', values: 0x20}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="HedgerowBackupOld"}', eval_time: 3m, exp_samples: []}
+      - expr: count by (job) (ALERTS{alertname="HedgerowBackupOld", alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{job="minutely"}', value: 1}

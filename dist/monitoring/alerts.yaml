@@ -83,10 +83,10 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "A graph is behind its source, whose database keeps the log meanwhile."}
       - alert: HedgerowBackupOld
-        expr: hedgerow_backup_age_seconds > 2 * 86400 or hedgerow_graph_backup_age_seconds > 2 * 86400
-        for: 15m
+        expr: hedgerow_backup_age_seconds > 3 * hedgerow_backup_interval_seconds or hedgerow_graph_backups_overdue > 0
+        for: 2m
         labels: {severity: warning}
-        annotations: {summary: "No scheduled backup has succeeded for two days. `hedgerow operation list` shows why."}
+        annotations: {summary: "No scheduled backup has succeeded for three intervals. `hedgerow operation list` shows why."}
       - alert: HedgerowWebhookFails
         expr: rate(hedgerow_webhook_failures_total[15m]) > 0
         for: 30m

@@ -28,6 +28,7 @@ from .local import LocalClient, open
 from .models import (
     Approvals,
     ArchivedBackup,
+    ArchiveStatus,
     Branch,
     Change,
     ChangedEntity,
@@ -68,6 +69,7 @@ __all__ = [
     "Access",
     "AccessError",
     "Approvals",
+    "ArchiveStatus",
     "ArchivedBackup",
     "AuditEntry",
     "Branch",

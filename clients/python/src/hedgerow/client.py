@@ -23,8 +23,8 @@ from .access import Access
 from .automation import Task, Webhooks, _body
 from .errors import ConflictError, HedgerowError, InvalidRequestError, NotFoundError
 from .fleet import Fleet
-from .graph import Graph, schema_text
-from .models import ArchivedBackup, DeletedGraph, GraphInfo, Import, Token
+from .graph import Graph, schema_text, view
+from .models import ArchivedBackup, ArchiveStatus, DeletedGraph, GraphInfo, Import, Token
 from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
@@ -86,16 +86,26 @@ class Client:
         found = self._transport.json(Call("GET", path("backups"), {"graph": graph}))
         return [build(ArchivedBackup, each) for each in found["backups"]]
 
+    def check_archive(self) -> ArchiveStatus:
+        """Whether the server can read the archives of its cell, and the keys that they need."""
+        return build(ArchiveStatus, self._transport.json(Call("GET", path("archive"))))
+
     def restore_backup(
         self,
         graph: str,
         *,
         backup: str | None = None,
+        at: datetime | str | None = None,
         name: str | None = None,
         key: str | None = None,
     ) -> Graph:
-        """Creates a graph from a backup, by default the newest. ``name`` gives it another name."""
+        """Creates a graph from a backup, by default the newest. ``name`` gives it another name.
+
+        With ``at``, it takes the first backup after that time, and returns ``main`` to that state.
+        """
         body = {"graph": graph, "name": name or graph} | ({"backup": backup} if backup else {})
+        if at is not None:
+            body["at"] = view(at)
         call = Call("POST", path("restores"), body=body, key=key or new_key())
         return self.graph(self._transport.json(call)["name"])
 

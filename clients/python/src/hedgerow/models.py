@@ -516,6 +516,19 @@ class ArchivedBackup:
 
 
 @dataclass(frozen=True, slots=True)
+class ArchiveStatus:
+    """What a server can read of the archives of its cell. The first of ``keys`` writes."""
+
+    keys: list[str]
+    needed_keys: list[str]
+    plaintext: bool
+    checked: int
+    skipped: int
+    problems: list[str]
+    location: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class GraphStorage:
     """The retention and the size of a graph.
 

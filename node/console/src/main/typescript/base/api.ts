@@ -71,6 +71,23 @@ export interface ApproveReview {
     ifDecisions?: string;
 }
 
+/** What a node can read of the archives of its cell. */
+export interface ArchiveStatus {
+    /** Absent without the setting `archive-location` */
+    location?: string;
+    /** The ids of the node's keys; the first one writes */
+    keys: string[];
+    /** Those of the cell's hibernated graphs and backups, and of the backups of its graphs */
+    neededKeys: string[];
+    /** Whether some of these are not encrypted */
+    plaintext: boolean;
+    /** The number of checks: one for each hibernated graph and series of backups, and one for writes */
+    checked: number;
+    /** The checks that were left after ten seconds or ten problems */
+    skipped: number;
+    problems: string[];
+}
+
 /** A backup in the archive location. */
 export interface ArchivedBackup {
     id: string;
@@ -1965,8 +1982,10 @@ export interface Resolution {
 export interface RestoreBackup {
     /** The name at the time of the backup */
     graph: string;
-    /** Its id. Default: the newest. */
+    /** Its id. Default: the newest, or the first after `at`. */
     backup?: string;
+    /** A time, as in a view. A last commit returns `main` to its state at that time. */
+    at?: string;
     /** Of the new graph */
     name: string;
 }

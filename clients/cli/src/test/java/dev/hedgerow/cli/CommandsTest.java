@@ -274,8 +274,16 @@ class CommandsTest {
                               "graphs": 0, "slots": 50}]}\
                 """);
 
+        node.answers(
+                "/v1/archive",
+                """
+                {"location": "/a", "keys": ["k2"], "neededKeys": ["k1", "k2"], "plaintext": false,
+                 "checked": 2, "skipped": 0, "problems": ["The hibernated graph gr_2: damaged"]}\
+                """);
+
         assertThat(run("doctor")).isEqualTo(1);
         assertThat(out())
+                .contains("The hibernated graph gr_2: damaged", "lacks the keys k1")
                 .contains("pinned release, 2 commits behind", "hedgerow release promote flights")
                 .contains("vo_2 is lost")
                 .contains("behind the cluster's time", "hedgerow cluster remove in_3")
@@ -294,6 +302,7 @@ class CommandsTest {
                 "{\"name\": \"ada\", \"tenant\": \"default\", \"right\": \"read\", \"graphs\": [\"a\"]}");
         node.answers("/v1/graphs", "{\"graphs\": []}");
         node.answers("/v1/operations", NO_OPERATIONS);
+        node.answers("/v1/archive", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
         node.answers("/v1/volumes", 403, "{\"code\": \"forbidden\", \"detail\": \"no\"}");
     }
 

@@ -72,6 +72,18 @@ public final class AllowedHosts {
                         .formatted(host, setting));
     }
 
+    /** Whether the setting permits {@link #resolve}, as far as the name can be resolved now. */
+    public boolean allows(String host, int port, int defaultPort) {
+        try {
+            var _ = resolve(host, port, defaultPort);
+            return true;
+        } catch (UnknownHostException _) {
+            return true;
+        } catch (HedgerowException _) {
+            return false;
+        }
+    }
+
     private static boolean isLiteralOf(String host, InetAddress address) {
         try {
             return InetAddress.ofLiteral(host).equals(address);

@@ -35,10 +35,11 @@ public record Egress(
             Optional<Duration> hibernateAfter,
             Optional<Duration> backupInterval,
             Duration kept,
+            ArchiveKeys keys,
             boolean isReadOnly) {
         /** For a restored copy, whose original still needs these archives. */
         public Archive readOnly() {
-            return new Archive(address, allowed, hibernateAfter, backupInterval, kept, true);
+            return new Archive(address, allowed, hibernateAfter, backupInterval, kept, keys, true);
         }
 
         /** A directory below the address; fails with WRONG_STATE if there is none. */

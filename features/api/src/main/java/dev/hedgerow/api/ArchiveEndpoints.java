@@ -91,4 +91,11 @@ public interface ArchiveEndpoints {
             Endpoint.post("/v1/restores", Graph.RestoreBackup.class, Graph.class)
                     .withStatus(201)
                     .at(Site.NODE);
+
+    /**
+     * Reads the index of each hibernated graph of this node's cell, and the newest manifest of each
+     * series of backups. Lists the keys that they need.
+     */
+    Endpoint<NoParameters, NodeStatus.Archive> CHECK_ARCHIVE =
+            Endpoint.get("/v1/archive", NoParameters.class, NodeStatus.Archive.class).at(Site.NODE);
 }

@@ -166,11 +166,13 @@ public record Graph(
      * A request to create a graph from a backup.
      *
      * @param graph the name at the time of the backup
-     * @param backup its id. Default: the newest.
+     * @param backup its id. Default: the newest, or the first after {@code at}.
+     * @param at a time, as in a view. A last commit returns {@code main} to its state at that time.
      * @param name of the new graph
      */
     public record RestoreBackup(
             String graph,
             Optional<String> backup,
+            Optional<String> at,
             @Constraint(pattern = "^[A-Za-z][A-Za-z0-9._/-]{0,99}$") String name) {}
 }

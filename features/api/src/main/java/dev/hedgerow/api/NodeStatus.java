@@ -5,6 +5,7 @@ import dev.hedgerow.api.schema.Constraint;
 import dev.hedgerow.api.schema.SchemaName;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Records for the version and the health of a node. */
 public final class NodeStatus {
@@ -48,4 +49,26 @@ public final class NodeStatus {
          */
         public record CreateBackup(String folder) {}
     }
+
+    /**
+     * What a node can read of the archives of its cell.
+     *
+     * @param location absent without the setting {@code archive-location}
+     * @param keys the ids of the node's keys; the first one writes
+     * @param neededKeys those of the cell's hibernated graphs and backups, and of the backups of
+     *     its graphs
+     * @param plaintext whether some of these are not encrypted
+     * @param checked the number of checks: one for each hibernated graph and series of backups, and
+     *     one for writes
+     * @param skipped the checks that were left after ten seconds or ten problems
+     */
+    @SchemaName("ArchiveStatus")
+    public record Archive(
+            Optional<String> location,
+            List<String> keys,
+            List<String> neededKeys,
+            boolean plaintext,
+            int checked,
+            int skipped,
+            List<String> problems) {}
 }

@@ -34,6 +34,10 @@ final class ArchiveRoutes {
                 Route.of(ArchiveEndpoints.BACK_UP_CELL, (call, _) -> backUpCell(call))
                         .needs(Privilege.ADMINISTER, "back up a cell"),
                 Route.of(ArchiveEndpoints.LIST_BACKUPS, this::backups),
+                Route.of(
+                                ArchiveEndpoints.CHECK_ARCHIVE,
+                                (call, _) -> archives.check(call.principal()))
+                        .needs(Privilege.ADMINISTER, "check the archive"),
                 Route.of(ArchiveEndpoints.RESTORE_BACKUP, this::restore)
                         .needs(Privilege.ADMINISTER, "restore a backup"));
     }
@@ -58,9 +62,7 @@ final class ArchiveRoutes {
     }
 
     private Graph restore(Call call, Graph.RestoreBackup body) {
-        return GraphViews.graph(
-                archives.restore(
-                        call.principal(), body.graph(), body.backup(), body.name(), call.key()));
+        return GraphViews.graph(archives.restore(call.principal(), body, call.key()));
     }
 
     private Operation backUpCell(Call call) {

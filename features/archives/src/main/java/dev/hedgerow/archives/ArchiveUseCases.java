@@ -1,15 +1,23 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.api.Graph;
+import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.egress.Egress;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -118,21 +126,80 @@ final class ArchiveUseCases {
                 .toList();
     }
 
-    /**
-     * Creates a graph in this cell from a backup.
-     *
-     * @param graph the name at the time of the backup
-     * @param backup empty for the newest
-     */
+    public NodeStatus.Archive check(Principal principal) {
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "check the archive");
+        return ArchiveInspection.of(core);
+    }
+
+    /** Creates a graph in this cell from a backup. */
     public GraphUseCases.Summary restore(
-            Principal principal,
-            String graph,
-            Optional<String> backup,
-            String name,
-            Optional<String> key) {
+            Principal principal, Graph.RestoreBackup request, Optional<String> key) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, "restore a backup");
-        var series = BackupSeries.ofGraph(archive, principal.tenant(), graph);
-        return graphs.loadDump(
-                principal, name, GraphBackup.read(series, series.require(backup)), key);
+        var series = BackupSeries.ofGraph(archive, principal.tenant(), request.graph());
+        Optional<Instant> time = request.at().map(ArchiveUseCases::time);
+        String backup =
+                time.map(each -> series.requireAfter(request.backup(), each))
+                        .orElseGet(() -> series.require(request.backup()));
+        boolean isRetry = key.flatMap(each -> core.once().anyResult(principal, each)).isPresent();
+        GraphUseCases.Summary loaded =
+                graphs.loadDump(principal, request.name(), GraphBackup.read(series, backup), key);
+        if (time.isEmpty()) {
+            return loaded;
+        }
+        // a retry completes an interrupted restore, but must not undo writes after a complete one
+        IdempotentExecutor once = core.once().of(loaded.entry().id());
+        String act = "restore at " + time.get();
+        if (once.previousResult(principal, key, act).isEmpty()) {
+            try {
+                revert(principal, loaded, time.get());
+            } catch (HedgerowException e) {
+                if (e.failure().kind() == Failure.Kind.UNAVAILABLE) {
+                    throw HedgerowException.causedBy(
+                            e,
+                            e.failure(),
+                            "The graph %s still has the last state of its backup: repeat the request with its idempotency key, or use 'hedgerow revert --to'. %s"
+                                    .formatted(request.name(), e.getMessage()));
+                }
+                if (!isRetry) {
+                    graphs.discard(principal, loaded);
+                }
+                throw HedgerowException.causedBy(
+                        e,
+                        e.failure(),
+                        "The backup %s cannot return to %s; choose another time, or restore without one. %s"
+                                .formatted(backup, time.get(), e.getMessage()));
+            }
+            var _ = once.execute(principal, key, act, _ -> "");
+        }
+        return graphs.show(principal, loaded.entry().id().value());
+    }
+
+    private static Instant time(String text) {
+        if (ViewAddress.parse(text) instanceof ViewAddress.AtTime(String branch, Instant time)
+                && branch.equals(Branch.MAIN)) {
+            return time;
+        }
+        throw HedgerowException.of(
+                Failure.INVALID_REQUEST,
+                "'%.100s' is not a time: expected one such as 2026-01-31T12:00:00Z"
+                        .formatted(text));
+    }
+
+    /** The graph is the caller's own new one, so the protection of main does not apply. */
+    private void revert(Principal principal, GraphUseCases.Summary loaded, Instant time) {
+        var request =
+                new MergeRequest.RevertTo(
+                        Branch.MAIN,
+                        new ViewAddress.AtTime(Branch.MAIN, time),
+                        Optional.empty(),
+                        "restore the state of " + time,
+                        principal.actor(),
+                        Optional.empty());
+        var _ =
+                core.engine()
+                        .charged(
+                                principal.account(),
+                                () -> core.graphs().open(loaded.entry()).revertTo(request, _ -> {}))
+                        .orThrow();
     }
 }

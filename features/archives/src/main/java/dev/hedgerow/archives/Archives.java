@@ -38,7 +38,8 @@ public final class Archives implements Feature {
     private final List<Route> routes;
     private final List<Chore> chores = new CopyOnWriteArrayList<>();
     private volatile Optional<Instant> cellBackedUp = Optional.empty();
-    private volatile Optional<Instant> graphsBackedUp = Optional.empty();
+    private volatile GraphBackup.Scheduled graphsBackedUp =
+            new GraphBackup.Scheduled(Optional.empty(), 0);
 
     /**
      * @param id of the cluster, or of a node that runs alone
@@ -102,7 +103,7 @@ public final class Archives implements Feature {
                                     archive.backupInterval()
                                             .map(_ ->
                                                     CellBackup.last(core.store()).orElse(started));
-                            graphsBackedUp = graphBackup.oldest();
+                            graphsBackedUp = graphBackup.scheduled();
                             return false;
                         }));
         chores.add(
@@ -140,13 +141,16 @@ public final class Archives implements Feature {
      * @param cellBackup the age of the last one; before the first scheduled one, the time since the
      *     start
      * @param graphBackup the highest age among the graphs with scheduled backups
+     * @param overdueGraphs those of them that have missed three
      */
     public record Figures(
             int hibernated,
             long woken,
             long exported,
             Optional<Duration> cellBackup,
-            Optional<Duration> graphBackup) {}
+            Optional<Duration> graphBackup,
+            Optional<Duration> backupInterval,
+            int overdueGraphs) {}
 
     public Figures figures() {
         Function<Instant, Duration> age = since -> Duration.between(since, core.store().time());
@@ -155,7 +159,9 @@ public final class Archives implements Feature {
                 hibernation.woken(),
                 export.rows(),
                 cellBackedUp.map(age),
-                graphsBackedUp.map(age));
+                graphsBackedUp.oldest().map(age),
+                core.egress().archive().backupInterval(),
+                graphsBackedUp.overdue());
     }
 
     /** Downloads a backup of a cell into an empty directory, without a node. Returns its id. */

@@ -1,23 +1,17 @@
 package dev.hedgerow.archives;
 
+import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
-import dev.hedgerow.egress.Location;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -25,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The backups of one name, as manifests and content-addressed chunks, like a repository of restic.
- * Each backup is complete, and uploads only the chunks that its predecessor lacks. Its id is {@code
+ * Each backup is complete, and uploads only the chunks that the archive lacks. Its id is {@code
  * OWNER/TIME}; only backups of one owner share chunks, and only one is written at a time.
  */
 record BackupSeries(Egress.Archive archive, String directory) {
@@ -34,10 +28,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
                     .withZone(ZoneOffset.UTC);
     private static final Pattern ID = Pattern.compile("[\\w-]{1,64}/\\d{8}T\\d{6}\\.\\d{3}Z");
     private static final String JSON = ".json";
-    private static final int FORMAT = 1;
-
-    /** Each backup reads one of so many shared chunks again, round-robin. */
-    private static final int SCRUB = 16;
+    static final int FORMAT = 1;
 
     /**
      * @param label what the chunk is a part of, or the text before it
@@ -46,8 +37,9 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     /**
      * @param number counts the backups of the owner
+     * @param key the id of the key that names and encrypts its chunks
      */
-    record Manifest(int format, long number, List<Piece> pieces) {}
+    record Manifest(int format, long number, Optional<String> key, List<Piece> pieces) {}
 
     /**
      * The result of a backup, with the bytes of all chunks and of the uploaded ones before
@@ -70,14 +62,18 @@ record BackupSeries(Egress.Archive archive, String directory) {
     }
 
     private ArchiveFiles manifests() {
-        return new ArchiveFiles(archive.open(directory + "/backups"));
+        return new ArchiveFiles(archive, directory + "/backups");
     }
 
     /**
      * @param backup an id, or its owner
      */
     ArchiveFiles chunks(String backup) {
-        return new ArchiveFiles(archive.open(directory + "/chunks/" + backup.split("/", -1)[0]));
+        return new ArchiveFiles(archive, directory + "/chunks/" + backup.split("/", -1)[0]);
+    }
+
+    static String id(String owner, Instant at) {
+        return owner + "/" + TIME.format(at);
     }
 
     public static Instant time(String backup) {
@@ -109,8 +105,8 @@ record BackupSeries(Egress.Archive archive, String directory) {
         try {
             Manifest manifest =
                     JsonMapper.shared()
-                            .readValue(manifests().readPlain(backup + JSON), Manifest.class);
-            if (manifest.format() == FORMAT) {
+                            .readValue(manifests().readUncompressed(backup + JSON), Manifest.class);
+            if (manifest.format() == FORMAT && archive.keys().reads(manifest.key())) {
                 return manifest;
             }
         } catch (JacksonException _) {
@@ -119,96 +115,52 @@ record BackupSeries(Egress.Archive archive, String directory) {
         throw manifests().damaged(backup + JSON);
     }
 
-    private Optional<Manifest> intact(String backup) {
-        try {
-            return Optional.of(manifest(backup));
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.CORRUPT) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-    }
-
-    /**
-     * Writes a backup, and then deletes the expired ones.
-     *
-     * @param content gives the label and the bytes of each piece to its argument
-     */
-    Written write(
-            String owner,
-            Instant at,
-            LongConsumer progress,
-            Consumer<BiConsumer<String, byte[]>> content) {
-        ArchiveFiles chunks = chunks(owner);
-        List<String> earlier =
-                list().stream().filter(each -> each.startsWith(owner + "/")).toList();
-        Manifest last =
-                earlier.stream()
-                        .findFirst()
-                        .flatMap(this::intact)
-                        .orElse(new Manifest(FORMAT, 0, List.of()));
-        Set<String> shared = sums(last);
-        shared.retainAll(names(chunks));
-        var pieces = new ArrayList<Piece>();
-        var bytes = new AtomicLong();
-        var uploaded = new AtomicLong();
-        content.accept((label, chunk) -> {
-            progress.accept(bytes.addAndGet(chunk.length));
-            String sum = ArchiveFiles.sha256(chunk);
-            if (shared.add(sum)
-                    || (Character.digit(sum.charAt(0), SCRUB) == last.number() % SCRUB
-                            && isDamaged(chunks, sum))) {
-                chunks.write(sum, chunk);
-                uploaded.addAndGet(chunk.length);
-            }
-            pieces.add(new Piece(label, sum));
-        });
-        var manifest = new Manifest(FORMAT, last.number() + 1, pieces);
-        Set<String> garbage = names(chunks);
-        if (!garbage.containsAll(sums(manifest))) {
+    /** The oldest backup that has all commits up to a time, or checks that the given one has. */
+    String requireAfter(Optional<String> backup, Instant time) {
+        String newest = require(backup);
+        if (!time(newest).isAfter(time)) {
             throw HedgerowException.of(
-                    Failure.UNAVAILABLE,
-                    "Chunks have disappeared from %s during the backup"
-                            .formatted(chunks.location()));
+                    Failure.NOT_FOUND,
+                    "The backup %s/%s is from %s, and lacks later commits: choose an earlier time, or a later backup"
+                            .formatted(directory, newest, time(newest)));
         }
-        String id = owner + "/" + TIME.format(at);
-        manifests().writePlain(id + JSON, JsonMapper.shared().writeValueAsBytes(manifest));
-        garbage.removeAll(sums(manifest));
-        for (String each : earlier) {
-            if (time(each).plus(archive.kept()).isBefore(at)) {
-                manifests().location().delete(each + JSON);
-            } else if (!garbage.isEmpty()) {
-                intact(each)
-                        .map(BackupSeries::sums)
-                        .ifPresentOrElse(garbage::removeAll, garbage::clear);
-            }
-        }
-        garbage.forEach(each -> {
-            progress.accept(bytes.get());
-            chunks.location().delete(each);
-        });
-        return new Written(id, bytes.get(), uploaded.get());
+        return backup.or(() ->
+                        list().reversed().stream()
+                                .filter(each -> time(each).isAfter(time))
+                                .findFirst())
+                .orElse(newest);
     }
 
-    private static boolean isDamaged(ArchiveFiles chunks, String sum) {
-        try {
-            var _ = chunks.read(sum, sum);
-            return false;
-        } catch (HedgerowException _) {
-            return true;
-        }
+    void put(String backup, Manifest manifest) {
+        manifests()
+                .writeUncompressed(backup + JSON, JsonMapper.shared().writeValueAsBytes(manifest));
     }
 
-    private static Set<String> sums(Manifest manifest) {
+    /** Leaves its chunks. */
+    void delete(String backup) {
+        manifests().location().delete(backup + JSON);
+    }
+
+    /** Downloads a piece, and verifies it. */
+    byte[] read(ArchiveFiles chunks, Manifest manifest, Piece piece) {
+        return chunks.read(archive.keys().name(manifest.key(), piece.sha256()), piece.sha256());
+    }
+
+    /** The chunks of a backup. */
+    Set<String> names(Manifest manifest) {
         return manifest.pieces().stream()
-                .map(Piece::sha256)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .map(piece -> archive.keys().name(manifest.key(), piece.sha256()))
+                .collect(Collectors.toSet());
     }
 
-    private static Set<String> names(ArchiveFiles files) {
-        return files.location().list().stream()
-                .map(Location.File::name)
-                .collect(Collectors.toCollection(TreeSet::new));
+    /** The ids of the keys of all backups, by the names of their chunks; empty for plaintext. */
+    Set<Optional<String>> keys() {
+        return list().stream()
+                .map(backup -> backup.substring(0, backup.indexOf('/')))
+                .distinct()
+                .flatMap(owner -> chunks(owner).names().stream())
+                .filter(name -> !name.startsWith("."))
+                .map(ArchiveKeys::keyOf)
+                .collect(Collectors.toSet());
     }
 }

@@ -4,7 +4,8 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.egress.Egress;
-import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
@@ -12,6 +13,7 @@ import dev.hedgerow.operations.Schedule;
 import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
+import dev.hedgerow.store.Backups;
 import dev.hedgerow.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,15 +22,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Operation that adds a checkpoint of the store to the cell's {@link BackupSeries}. RocksDB's
- * tables never change, so only new ones are uploaded.
+ * tables never change, so only new ones are read and uploaded.
  */
 public final class CellBackup implements OperationType<CellBackup.Request> {
     private static final String KIND = "back-up-cell";
@@ -45,6 +51,12 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
 
     /** The id of the cluster, or of a node that runs alone. */
     private final String owner;
+
+    /**
+     * The sums of the chunks of each file in this process's last backup. The key is the file's own
+     * sum, so a name that a restored store uses again cannot mislead.
+     */
+    private volatile Map<String, List<String>> remembered = Map.of();
 
     /** The stored request. */
     public record Request() {}
@@ -114,57 +126,106 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
 
     @Override
     public void run(Request request, Steps steps) {
-        var series = BackupSeries.ofCell(archive, name(core));
         BackupSeries.Written written =
-                steps.run(
-                        "upload",
-                        BackupSeries.Written.class,
-                        () ->
-                                series.write(
-                                        owner,
-                                        core.store().time(),
-                                        bytes -> steps.progress().at(bytes, "bytes"),
-                                        pieces -> {
-                                            try {
-                                                checkpoint(series, pieces);
-                                            } catch (IOException e) {
-                                                throw HedgerowException.ofFile(
-                                                        e,
-                                                        "The checkpoint of the store cannot be read");
-                                            }
-                                        }));
+                steps.run("upload", BackupSeries.Written.class, () -> upload(steps));
         steps.commit(
                 "record",
                 tx -> GraphBackup.LAST.put(tx, CELL, BackupSeries.time(written.backup())));
         steps.output(written);
     }
 
-    private void checkpoint(BackupSeries series, BiConsumer<String, byte[]> pieces)
-            throws IOException {
+    private BackupSeries.Written upload(Steps steps) {
+        Store store = core.store();
+        var series = BackupSeries.ofCell(archive, name(core));
+        var writer =
+                new BackupWriter(
+                        series, owner, store.time(), bytes -> steps.progress().at(bytes, "bytes"));
+        try {
+            checkpoint(series, writer);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "The checkpoint of the store cannot be read");
+        }
+        return writer.finish(retained ->
+                Copies.forgetBackups(
+                        store,
+                        place(series),
+                        id ->
+                                id.startsWith(owner + "/")
+                                        && !retained.contains(id)
+                                        && BackupSeries.time(id)
+                                                .isBefore(BackupSeries.time(writer.id()))));
+    }
+
+    private static String place(BackupSeries series) {
+        return series.directory() + " in the archive location";
+    }
+
+    private void checkpoint(BackupSeries series, BackupWriter writer) throws IOException {
         Store store = core.store();
         Path folder =
                 Files.createTempDirectory(
                         Files.createDirectories(core.graphs().temporaryFolder()), "backup");
         try {
             store.catchUp();
-            CommitTimestamp upTo = store.backup(folder).stamp();
+            Backups.Backup backup = store.backup(folder);
             store.transact(tx -> {
-                Copies.recordBackup(tx, upTo, series.directory() + " in the archive location");
-                return upTo;
+                Copies.recordBackup(tx, backup.stamp(), place(series), writer.id());
+                return backup;
             });
+            var sums = new HashMap<Path, String>();
+            backup.files()
+                    .forEach(file ->
+                            sums.put(Backups.files(folder).resolve(file.name()), file.sha256()));
+            var next = new HashMap<String, List<String>>();
             for (Path file : tree(folder).stream().filter(Files::isRegularFile).toList()) {
-                try (InputStream in = Files.newInputStream(file)) {
-                    byte[] chunk;
-                    do {
-                        chunk = in.readNBytes(CHUNK_BYTES);
-                        pieces.accept(folder.relativize(file).toString(), chunk);
-                    } while (chunk.length == CHUNK_BYTES);
-                }
+                Optional<String> sum = Optional.ofNullable(sums.get(file));
+                List<String> chunks = add(writer, folder.relativize(file).toString(), file, sum);
+                sum.ifPresent(each -> next.put(each, chunks));
             }
+            remembered = next;
         } finally {
             for (Path each : tree(folder).reversed()) {
                 Files.delete(each);
             }
+        }
+    }
+
+    /** Returns the sums of the file's chunks. */
+    private List<String> add(BackupWriter writer, String label, Path file, Optional<String> sum)
+            throws IOException {
+        long size = Files.size(file);
+        List<String> known = sum.map(remembered::get).orElse(List.of());
+        var chunks = new ArrayList<>(known);
+        for (int i = 0; i <= size / CHUNK_BYTES; i++) {
+            long from = (long) i * CHUNK_BYTES;
+            int length = (int) Math.min(CHUNK_BYTES, size - from);
+            if (known.isEmpty()) {
+                chunks.add(writer.add(label, read(file, from, length)));
+            } else {
+                var piece = new BackupSeries.Piece(label, known.get(i));
+                writer.addRemembered(
+                        piece, length, () -> verified(piece, read(file, from, length)));
+            }
+        }
+        return chunks;
+    }
+
+    private static byte[] verified(BackupSeries.Piece piece, byte[] content) {
+        if (!ArchiveFiles.sha256(content).equals(piece.sha256())) {
+            throw HedgerowException.of(
+                    Failure.CORRUPT,
+                    "The file %s of this node has changed on its disk: replace the member, or restore a backup"
+                            .formatted(piece.label()));
+        }
+        return content;
+    }
+
+    private static byte[] read(Path file, long from, int length) {
+        try (InputStream in = Files.newInputStream(file)) {
+            in.skipNBytes(from);
+            return in.readNBytes(length);
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot read " + file);
         }
     }
 
@@ -174,19 +235,35 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
         }
     }
 
-    /** Downloads a backup into an empty directory, in the form that {@link Store#backup} writes. */
+    /**
+     * Downloads a backup into an empty directory, in the form that {@link Store#backup} writes. A
+     * failure leaves it empty.
+     */
     public static void fetch(BackupSeries series, String backup, Path folder) {
+        var created = new HashSet<Path>();
+        try {
+            download(series, backup, folder, created);
+        } catch (HedgerowException e) {
+            created.forEach(DurableFiles::delete);
+            throw e;
+        }
+    }
+
+    private static void download(
+            BackupSeries series, String backup, Path folder, Set<Path> created) {
+        BackupSeries.Manifest manifest = series.manifest(backup);
         ArchiveFiles chunks = series.chunks(backup);
-        for (BackupSeries.Piece piece : series.manifest(backup).pieces()) {
+        for (BackupSeries.Piece piece : manifest.pieces()) {
             if (!piece.label().matches("(\\w+/)?\\w[\\w.-]*")) {
                 throw chunks.damaged(backup);
             }
             Path file = folder.resolve(piece.label());
+            created.add(folder.resolve(Path.of(piece.label()).getName(0)));
             try {
                 Files.createDirectories(Objects.requireNonNull(file.getParent()));
                 Files.write(
                         file,
-                        chunks.read(piece.sha256(), piece.sha256()),
+                        series.read(chunks, manifest, piece),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.APPEND);
             } catch (IOException e) {

@@ -8,6 +8,7 @@ import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Schedule;
 import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
@@ -16,13 +17,13 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Enumeration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /**
@@ -91,31 +92,26 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
      * @param progress receives the bytes so far
      */
     public BackupSeries.Written write(Graph graph, Instant at, LongConsumer progress) {
-        return series(graph)
-                .write(
-                        graph.id().value(),
-                        at,
-                        progress,
-                        pieces ->
-                                core.graphs()
-                                        .dump(
-                                                graph,
-                                                core.engine().parts().attachments(),
-                                                line -> split(line, pieces)));
+        var writer = new BackupWriter(series(graph), graph.id().value(), at, progress);
+        core.graphs().dump(graph, core.engine().parts().attachments(), line -> split(line, writer));
+        return writer.finish(_ -> {});
     }
 
     /** Number and running checksum of a page differ from dump to dump. */
-    private static void split(byte[] line, BiConsumer<String, byte[]> pieces) {
+    private static void split(byte[] line, BackupWriter writer) {
         String text = new String(line, US_ASCII);
         int data = text.lastIndexOf(':');
-        pieces.accept(text.substring(0, data), (text.substring(data) + "\n").getBytes(US_ASCII));
+        var _ =
+                writer.add(
+                        text.substring(0, data), (text.substring(data) + "\n").getBytes(US_ASCII));
     }
 
     /** The dump in a backup, downloaded as it is read. */
     @SuppressWarnings("JdkObsolete") // the only lazy constructor of SequenceInputStream
     public static InputStream read(BackupSeries series, String backup) {
         ArchiveFiles chunks = series.chunks(backup);
-        Iterator<BackupSeries.Piece> pieces = series.manifest(backup).pieces().iterator();
+        BackupSeries.Manifest manifest = series.manifest(backup);
+        Iterator<BackupSeries.Piece> pieces = manifest.pieces().iterator();
         return new SequenceInputStream(
                 new Enumeration<InputStream>() {
                     @Override
@@ -128,22 +124,37 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
                         BackupSeries.Piece piece = pieces.next();
                         return new SequenceInputStream(
                                 new ByteArrayInputStream(piece.label().getBytes(US_ASCII)),
-                                new ByteArrayInputStream(
-                                        chunks.read(piece.sha256(), piece.sha256())));
+                                new ByteArrayInputStream(series.read(chunks, manifest, piece)));
                     }
                 });
     }
 
-    /** The oldest of the last backups of the graphs that have a schedule for them. */
-    public Optional<Instant> oldest() {
+    /**
+     * The graphs that have a schedule for backups, and a backup.
+     *
+     * @param oldest of their last backups
+     * @param overdue the number of those whose last backup is older than three runs of the schedule
+     */
+    record Scheduled(Optional<Instant> oldest, int overdue) {}
+
+    Scheduled scheduled() {
         var schedules = new Schedules(core.operations());
+        var times = new ArrayList<Instant>();
+        int overdue = 0;
         try (var now = core.store().snapshot()) {
-            return LAST.all(core.store()).entrySet().stream()
-                    .filter(last ->
-                            schedules.group(now, last.getKey()).stream()
-                                    .anyMatch(each -> each.job().kind().equals(KIND)))
-                    .map(Map.Entry::getValue)
-                    .min(Comparator.naturalOrder());
+            for (Map.Entry<String, Instant> last : LAST.all(now).entrySet()) {
+                Instant time = last.getValue();
+                Optional<Instant> due =
+                        schedules.group(now, last.getKey()).stream()
+                                .filter(each -> each.job().kind().equals(KIND))
+                                .map(Schedule::plan)
+                                .map(plan ->
+                                        plan.next(time, plan.next(time, plan.next(time, time))))
+                                .min(Comparator.naturalOrder());
+                due.ifPresent(_ -> times.add(time));
+                overdue += due.filter(core.store().time()::isAfter).isPresent() ? 1 : 0;
+            }
         }
+        return new Scheduled(times.stream().min(Comparator.naturalOrder()), overdue);
     }
 }

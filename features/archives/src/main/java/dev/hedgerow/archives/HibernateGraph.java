@@ -122,9 +122,9 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
         Transfers transfers = store.transfers();
         Transfers.Extent extent = Hibernation.extent(graph);
         String directory = "hibernated/%s/%s".formatted(graph, new Ids(core.environment()).body());
-        var files = new ArchiveFiles(core.egress().archive().open(directory));
+        var files = new ArchiveFiles(core.egress().archive(), directory);
         // an unreachable bucket must leave no row that an erasure would wait for
-        var _ = files.location().list();
+        ArchiveFiles.beginWrite(core.egress().archive(), "hibernation-" + graph);
         var unused =
                 store.transact(tx -> {
                     requireIdle(tx, graph);
@@ -169,7 +169,8 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                                 directory,
                                 ArchiveFiles.sha256(index),
                                 Hibernation.DROPPING,
-                                outline));
+                                outline,
+                                files.keys().current()));
             });
         }
     }

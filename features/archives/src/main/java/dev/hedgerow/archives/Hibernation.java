@@ -64,10 +64,12 @@ public final class Hibernation {
     /**
      * @param index its SHA-256
      * @param restored the number of pages that are back in the store, or {@link #DROPPING}
+     * @param key the id of the key of its objects
      */
-    record Sleeper(String directory, String index, int restored, Outline outline) {
+    record Sleeper(
+            String directory, String index, int restored, Outline outline, Optional<String> key) {
         Sleeper next() {
-            return new Sleeper(directory, index, restored + 1, outline);
+            return new Sleeper(directory, index, restored + 1, outline, key);
         }
     }
 
@@ -95,9 +97,15 @@ public final class Hibernation {
      * @throws HedgerowException those of {@link Location}
      */
     public static void probe(Store store, Egress.Archive archive) {
-        SLEEPERS.all(store).values().stream()
-                .findFirst()
-                .ifPresent(row -> new ArchiveFiles(archive.open(row.directory())).readPlain(INDEX));
+        SLEEPERS.all(store).values().stream().findFirst().ifPresent(row -> index(archive, row));
+    }
+
+    static List<String> index(Egress.Archive archive, Sleeper row) {
+        return new String(
+                        new ArchiveFiles(archive, row.directory()).read(INDEX, row.index()),
+                        US_ASCII)
+                .lines()
+                .toList();
     }
 
     /** The graphs that this node has woken. */
@@ -219,11 +227,9 @@ public final class Hibernation {
                 drop(graph);
                 continue;
             }
-            var files = new ArchiveFiles(core.egress().archive().open(row.directory()));
+            var files = new ArchiveFiles(core.egress().archive(), row.directory());
             List<String> index =
-                    indexes.computeIfAbsent(
-                            row.index(),
-                            sum -> new String(files.read(INDEX, sum), US_ASCII).lines().toList());
+                    indexes.computeIfAbsent(row.index(), _ -> index(core.egress().archive(), row));
             byte[] content = files.read(String.valueOf(row.restored()), index.get(row.restored()));
             if (row.restored() < index.size() - 1) {
                 transfers.store(List.of(extent(graph)), content, tx -> advance(tx, graph, row));

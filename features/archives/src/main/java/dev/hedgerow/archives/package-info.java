@@ -1,8 +1,9 @@
 /**
- * Exports, and hibernation and backups in the archive location of the node (decisions 0094 and
- * 0095). Objects never change.
+ * Exports, and hibernation and backups in the archive location of the node (decisions 0094, 0095
+ * and 0109). Objects never change.
  *
  * <pre>
+ * keys/KEY-WRITER                                     empty: this key has written
  * hibernated/GRAPH/ATTEMPT/N                          page N of the graph's versions
  * graphs/TENANT/NAME/backups/GRAPH/TIME.json          the manifest of a dump
  * graphs/TENANT/NAME/chunks/GRAPH/SHA-256
@@ -10,7 +11,8 @@
  * cells/NAME/chunks/CLUSTER/SHA-256
  * </pre>
  *
- * <p>Pages and chunks are compressed with gzip. Subspace 32 has records as JSON:
+ * <p>Pages and chunks are compressed with gzip. With keys, all objects are encrypted, and the name
+ * of a chunk is {@code KEY-HMAC}. Subspace 32 has records as JSON:
  *
  * <pre>
  * ("hibernated", graph)    the archive, and how far the graph is dropped or restored

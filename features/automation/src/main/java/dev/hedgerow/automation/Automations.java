@@ -50,7 +50,8 @@ public final class Automations implements Feature {
     public List<GraphPart> parts() {
         return List.of(
                 new SchedulePart(new Schedules(core.operations())),
-                new WebhookPart(core.operations(), core.egress().secrets()));
+                new WebhookPart(
+                        core.operations(), core.egress().secrets(), core.egress().webhookHosts()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
@@ -12,6 +13,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * The webhooks that are limited to a graph. Their state is {@code ((webhook, announced commit)…)}.
  */
-record WebhookPart(Operations operations, Secrets secrets) implements GraphPart, GraphPart.State {
+record WebhookPart(Operations operations, Secrets secrets, AllowedHosts hosts)
+        implements GraphPart, GraphPart.State, GraphPart.Needs {
     @Override
     public String name() {
         return "webhooks";
@@ -31,19 +34,19 @@ record WebhookPart(Operations operations, Secrets secrets) implements GraphPart,
         return List.of();
     }
 
-    private static Stream<Webhook> of(Reader reader, CatalogEntry graph) {
+    private static Stream<Webhook> webhooks(Reader reader, CatalogEntry graph) {
         return Webhook.all(reader, graph.tenant()).stream()
                 .filter(each -> each.graph().equals(Optional.of(graph.id().value())));
     }
 
     @Override
     public void remove(Transaction tx, CatalogEntry graph) {
-        of(tx, graph).forEach(each -> each.delete(tx));
+        webhooks(tx, graph).forEach(each -> each.delete(tx));
     }
 
     @Override
     public Optional<String> needsAwake(Reader reader, CatalogEntry graph) {
-        return of(reader, graph)
+        return webhooks(reader, graph)
                 .filter(each -> each.branch().isPresent())
                 .findAny()
                 .map(_ -> "a webhook watches its commits");
@@ -57,13 +60,13 @@ record WebhookPart(Operations operations, Secrets secrets) implements GraphPart,
     /** A queued delivery would end without its webhook. */
     @Override
     public boolean isBusy(Reader reader, CatalogEntry graph) {
-        return of(reader, graph).anyMatch(each -> operations.inFlight(reader, each.target()));
+        return webhooks(reader, graph).anyMatch(each -> operations.inFlight(reader, each.target()));
     }
 
     @Override
     public Tuple export(Reader reader, CatalogEntry graph) {
         return Tuple.ofAll(
-                of(reader, graph)
+                webhooks(reader, graph)
                         .map(each ->
                                 Tuple.of(
                                         each.withSecrets(secrets::open).encode(),
@@ -98,5 +101,24 @@ record WebhookPart(Operations operations, Secrets secrets) implements GraphPart,
             Webhook.decode(row.bytes(0))
                     .put(tx, row.isNull(1) ? Optional.empty() : Optional.of(row.stamp(1)));
         }
+    }
+
+    @Override
+    public Optional<Needs> needs() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public List<String> of(Reader reader, CatalogEntry graph) {
+        return webhooks(reader, graph).map(Webhook::origin).toList();
+    }
+
+    @Override
+    public Optional<String> lack(String origin) {
+        URI url = URI.create(origin);
+        return hosts.allows(
+                        url.getHost(), url.getPort(), url.getScheme().equals("https") ? 443 : 80)
+                ? Optional.empty()
+                : Optional.of(url.getRawAuthority() + " in webhook-hosts");
     }
 }

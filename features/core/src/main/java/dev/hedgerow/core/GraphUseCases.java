@@ -39,6 +39,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Creates, lists, renames and deletes graphs. */
 public final class GraphUseCases {
@@ -114,22 +115,43 @@ public final class GraphUseCases {
     public WriteResult fork(Principal principal, Fork fork, MergeRequest.Progress progress) {
         authorizer.checkCreate(principal, "fork a graph", fork.name());
         Graph source = authorizer.graph(principal, Privilege.READ, "fork a graph", fork.graph());
-        Graph made =
+        String act = "fork %s@%s as %s".formatted(source.id(), fork.at(), fork.name());
+        // The key of the creation stays in this cell. Either graph can move, and a retry follows
+        // the source, so the answer is kept with that.
+        IdempotentExecutor answers = idempotentExecutor.of(source.id());
+        Optional<String> earlier = answers.previousResult(principal, fork.key(), act);
+        if (earlier.isPresent()) {
+            return JsonMapper.shared().readValue(earlier.get(), WriteResult.class);
+        }
+        return firstCommit(
                 RequestOperation.ofNewGraph(
                         engine.operations(),
                         principal.origin(),
                         RequestOperation.FORK,
                         fork.name(),
                         Optional.of(source.id()),
-                        operation ->
-                                creation.publish(
-                                        principal,
-                                        fork.name(),
-                                        fork.key(),
-                                        "fork %s@%s as %s"
-                                                .formatted(source.id(), fork.at(), fork.name()),
-                                        Optional.of(source.id()),
-                                        () -> stageFork(source, fork.at(), operation, progress)));
+                        operation -> {
+                            Graph made =
+                                    creation.publish(
+                                            principal,
+                                            fork.name(),
+                                            fork.key(),
+                                            act,
+                                            Optional.of(source.id()),
+                                            () ->
+                                                    stageFork(
+                                                            source, fork.at(), operation,
+                                                            progress));
+                            if (fork.key().isPresent()) {
+                                String answer =
+                                        JsonMapper.shared().writeValueAsString(firstCommit(made));
+                                var _ = answers.execute(principal, fork.key(), act, _ -> answer);
+                            }
+                            return made;
+                        }));
+    }
+
+    private static WriteResult firstCommit(Graph made) {
         Commit first =
                 made.log(Branch.MAIN, Optional.of(made.entry().created().next()), 1).getFirst();
         return RowViews.written(

@@ -9,6 +9,7 @@ import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.OperationUseCases;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.database.host.ModelNeeds;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.moves.Moves;
@@ -92,7 +93,7 @@ public final class GraphPlacement implements Feature {
 
     @Override
     public List<GraphPart> parts() {
-        return List.of(new MovePart(eraseCopy));
+        return List.of(new MovePart(eraseCopy, new ModelNeeds(core.graphs(), core.queries())));
     }
 
     /** Gives up the graphs that have moved since the backup from which this cell was restored. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.placement;
 
+import dev.hedgerow.archives.ArchiveInspection;
 import dev.hedgerow.archives.ArchiveSettings;
 import dev.hedgerow.archives.Hibernation;
 import dev.hedgerow.core.Core;
@@ -13,7 +14,7 @@ import dev.hedgerow.machines.Machines;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,8 +57,11 @@ record MachineLayers(Core core, Events events, String operator) implements Machi
     @Override
     public Machines.ArchiveCheck checkArchive() {
         Egress.Archive archive = core.egress().archive();
-        List<String> missing = ArchiveSettings.missing(core.store(), archive);
+        var missing = new ArrayList<>(ArchiveSettings.missing(core.store(), archive));
         try {
+            if (missing.isEmpty()) {
+                missing.addAll(ArchiveInspection.missingKeys(core));
+            }
             Hibernation.probe(core.store(), archive);
             return new Machines.ArchiveCheck(missing, Optional.empty());
         } catch (HedgerowException e) {

@@ -42,6 +42,7 @@ final class MoveGraph implements OperationType<MoveGraph.Request> {
     private final Moves moves;
     private final Store store;
     private final Placements placements;
+    private final DestinationCheck destination;
 
     /** A move can wait for other operations, so it leaves them the other workers. */
     private final AtomicInteger running = new AtomicInteger();
@@ -68,6 +69,7 @@ final class MoveGraph implements OperationType<MoveGraph.Request> {
         this.moves = moves;
         store = core.store();
         placements = core.cells().placements();
+        destination = new DestinationCheck(core);
         var cargo = new GraphCargo(core);
         core.cells()
                 .link()
@@ -133,11 +135,13 @@ final class MoveGraph implements OperationType<MoveGraph.Request> {
         List<Placement> family =
                 store.transact(tx -> placements.family(tx, new GraphId(request.graph())));
         int from = family.getFirst().cell();
+        long bytes = core.cells().link().call(from, MEASURE, new Family(ids(family), wakes));
+        destination.require(ids(family), from, request.cell(), name(request.cell()));
         return new Report(
                 family.stream().map(Placement::name).toList(),
                 name(from),
                 name(request.cell()),
-                core.cells().link().call(from, MEASURE, new Family(ids(family), wakes)));
+                bytes);
     }
 
     private String name(int cell) {

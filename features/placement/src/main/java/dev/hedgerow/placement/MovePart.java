@@ -2,6 +2,7 @@ package dev.hedgerow.placement;
 
 import dev.hedgerow.database.ErasureReport.Copy;
 import dev.hedgerow.database.host.GraphPart;
+import dev.hedgerow.database.host.ModelNeeds;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -12,8 +13,11 @@ import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Optional;
 
-/** What moves leave of a graph: rows of ownership here, and copies in other cells. */
-record MovePart(EraseCopy copies) implements GraphPart {
+/**
+ * What moves leave of a graph: rows of ownership here, and copies in other cells. It also speaks
+ * for the models of the graph itself.
+ */
+record MovePart(EraseCopy copies, ModelNeeds models) implements GraphPart {
     @Override
     public String name() {
         return "moves";
@@ -41,5 +45,10 @@ record MovePart(EraseCopy copies) implements GraphPart {
         return Moves.isLeaving(reader, graph.id().value())
                 ? Optional.of("it is moving")
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<Needs> needs() {
+        return Optional.of(models);
     }
 }

@@ -20,13 +20,22 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The source of a graph. Its state in a move is {@code (settings, row…)}. A replication slot
  * belongs to one cell, so a followed source joins a feed of the destination and takes a new
  * snapshot.
  */
-record SourcePart(Core core) implements GraphPart, GraphPart.State {
+record SourcePart(Core core) implements GraphPart, GraphPart.State, GraphPart.Needs {
+    /** In the address of PostgreSQL, or in a JDBC URL, which always has a port. */
+    private static final Pattern SERVER =
+            Pattern.compile(
+                    "://(?:[^@/]*@)?(?<server>(?<host>\\[[^]]+]|[^:/;?]+)(?::(?<port>\\d{1,5}))?)");
+
+    private static final int POSTGRES_PORT = 5432;
+
     @Override
     public String name() {
         return "source";
@@ -189,5 +198,41 @@ record SourcePart(Core core) implements GraphPart, GraphPart.State {
                     "the graph has moved to another cell",
                     environment.clock().instant());
         }
+    }
+
+    @Override
+    public Optional<Needs> needs() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public List<String> of(Reader reader, CatalogEntry graph) {
+        return SourceStore.SETTINGS.find(reader, graph.id().value()).map(Settings::address).stream()
+                .toList();
+    }
+
+    @Override
+    public Optional<String> lack(String address) {
+        if (SourceContext.isFiles(address)) {
+            try {
+                var _ = core.egress().sourceLocations().open(address);
+                return Optional.empty();
+            } catch (HedgerowException _) {
+                return Optional.of(address + " in source-locations");
+            }
+        }
+        Matcher found = SERVER.matcher(address);
+        return !found.find()
+                        || core.egress()
+                                .databases()
+                                .hosts()
+                                .allows(
+                                        found.group("host"),
+                                        found.group("port") == null
+                                                ? -1
+                                                : Integer.parseInt(found.group("port")),
+                                        POSTGRES_PORT)
+                ? Optional.empty()
+                : Optional.of(found.group("server") + " in source-hosts");
     }
 }

@@ -23,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -36,8 +38,11 @@ public final class Backups {
     /**
      * Completes a folder with the files of the storage. The manifest that this method writes makes
      * it a backup.
+     *
+     * @param tables the SST files of earlier backups of this open store, by name. They never
+     *     change, and RocksDB reuses no name while it is open, so they are not read again.
      */
-    static Backup describe(Path folder) {
+    static Backup describe(Path folder, Map<String, StoredFile> tables) {
         Path files = files(folder);
         CommitTimestamp commitTimestamp;
         int format;
@@ -56,8 +61,15 @@ public final class Backups {
         try (var all = Files.list(files)) {
             var stored = new ArrayList<StoredFile>();
             for (Path file : all.sorted().toList()) {
-                stored.add(sync(file));
+                sync(file);
+                StoredFile known = tables.get(file.getFileName().toString());
+                stored.add(
+                        known != null && known.size() == Files.size(file) ? known : stored(file));
             }
+            tables.values().retainAll(new HashSet<>(stored));
+            stored.stream()
+                    .filter(file -> file.name().endsWith(".sst"))
+                    .forEach(file -> tables.put(file.name(), file));
             StoreFolder.sync(files);
             var backup = new Backup(format, commitTimestamp, stored);
             BackupManifest.write(folder, backup);
@@ -69,15 +81,14 @@ public final class Backups {
     }
 
     /** The folder of the copied files. */
-    static Path files(Path folder) {
+    public static Path files(Path folder) {
         return folder.resolve(FILES);
     }
 
-    private static StoredFile sync(Path file) throws IOException {
+    private static void sync(Path file) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        return stored(file);
     }
 
     private static StoredFile stored(Path file) throws IOException {

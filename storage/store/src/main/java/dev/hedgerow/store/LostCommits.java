@@ -39,6 +39,16 @@ public final class LostCommits {
                 .map(restore -> restore.key().tuple().stamp(1));
     }
 
+    /** The timestamps that one restore has dropped. */
+    public record Gap(CommitTimestamp backup, CommitTimestamp restore) {}
+
+    /** Those of all restores, ascending. */
+    public static Stream<Gap> gaps(Reader reader) {
+        return StreamSupport.stream(
+                        reader.stream(KeyRange.below(HISTORY, Tuple.of(LOST))).spliterator(), false)
+                .map(row -> new Gap(row.key().tuple().stamp(1), row.stamp()));
+    }
+
     /** The timestamp of the backup whose restore has dropped the commit, if one has. */
     public static Optional<CommitTimestamp> restoredTo(Reader reader, CommitTimestamp commit) {
         KeyRange earlier =

@@ -42,7 +42,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
@@ -58,6 +60,7 @@ final class ReplicaStore implements Store {
 
     private static final int CHECKSUM_BYTES = 1 << 20;
 
+    private final Map<String, Backup.StoredFile> backedUpTables = new ConcurrentHashMap<>();
     private final Environment environment;
     private final StoreClock time;
     private final StoreOptions options;
@@ -325,7 +328,7 @@ final class ReplicaStore implements Store {
         StoreFolder.makeEmpty(folder);
         replica.storeVisible();
         storage.checkpoint(Backups.files(folder));
-        return Backups.describe(folder);
+        return Backups.describe(folder, backedUpTables);
     }
 
     @Override

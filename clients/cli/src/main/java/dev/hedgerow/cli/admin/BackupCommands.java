@@ -108,14 +108,23 @@ public final class BackupCommands {
                             names = "--as",
                             paramLabel = "NAME",
                             description = "Another name for the new graph")
-                    Optional<String> name) {
+                    Optional<String> name,
+            @Option(
+                            names = "--at",
+                            paramLabel = "TIME",
+                            description =
+                                    "With --graph: return main to its state at this time, from the first backup after it")
+                    Optional<String> at) {
+        if (graph.isEmpty() && at.isPresent()) {
+            throw UsageErrors.of("--at needs --graph");
+        }
         if (graph.isEmpty()) {
             return LauncherCommands.needsLauncher("backup restore");
         }
         if (revokesTokens) {
             throw UsageErrors.of("The backup of a graph has no tokens: leave out --revoke-tokens");
         }
-        var request = new Graph.RestoreBackup(graph.get(), backup, name.orElse(graph.get()));
+        var request = new Graph.RestoreBackup(graph.get(), backup, at, name.orElse(graph.get()));
         return session.answer(
                 session.node().graphs().restoreBackup(request),
                 made -> session.print("Restored %s at %s".formatted(made.name(), made.commit())));
@@ -135,7 +144,7 @@ public final class BackupCommands {
             name = "fetch",
             description = {
                 "Download an archived backup of a cell, for 'backup restore'",
-                "It needs no server, and takes archive-location and the s3 settings as 'hedgerow up' does."
+                "It needs no server, and takes the archive and s3 settings as 'hedgerow up' does."
             })
     int fetch(
             @Parameters(

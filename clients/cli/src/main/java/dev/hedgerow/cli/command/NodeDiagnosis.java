@@ -2,6 +2,7 @@ package dev.hedgerow.cli.command;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.hedgerow.api.AccessEndpoints;
+import dev.hedgerow.api.ArchiveEndpoints;
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.FleetEndpoints;
@@ -92,6 +93,7 @@ final class NodeDiagnosis {
                                     .forEach(this::source));
             operations(node);
             volumes(node);
+            archive(node);
         }
         return findings;
     }
@@ -356,6 +358,58 @@ final class NodeDiagnosis {
             warn(check, room, "free disk space, or delete graphs");
         } else {
             good(check, room);
+        }
+    }
+
+    private void archive(HedgerowClient node) {
+        NodeStatus.Archive archive;
+        try {
+            archive = node.call(ArchiveEndpoints.CHECK_ARCHIVE);
+        } catch (ClientException e) {
+            if (e.kind() != Failure.Kind.NOT_ALLOWED) {
+                warn("archive", e.detail(), SEE_LOG);
+            }
+            return;
+        }
+        archive.problems()
+                .forEach(problem -> bad("archive", problem, "run doctor again after the repair"));
+        List<String> missing =
+                archive.neededKeys().stream().filter(key -> !archive.keys().contains(key)).toList();
+        if (!missing.isEmpty()) {
+            bad(
+                    "archive",
+                    "the node lacks the keys " + String.join(", ", missing),
+                    "add them to its archive-key-file, and restart it");
+        }
+        if (archive.plaintext() && !archive.keys().isEmpty()) {
+            warn(
+                    "archive",
+                    "some archives are from before the encryption",
+                    "keep archive-plaintext until their backups have expired, and their graphs have woken");
+        }
+        if (archive.location().isPresent() && archive.problems().isEmpty() && missing.isEmpty()) {
+            good(
+                    "archive",
+                    "%s is readable, %s%s"
+                            .formatted(
+                                    archive.location().get(),
+                                    archive.keys().isEmpty()
+                                            ? "and not encrypted"
+                                            : "the key %s writes; needed keys: %s"
+                                                    .formatted(
+                                                            archive.keys().getFirst(),
+                                                            archive.neededKeys().isEmpty()
+                                                                    ? "none"
+                                                                    : String.join(
+                                                                            ", ",
+                                                                            archive.neededKeys())),
+                                    archive.skipped() == 0
+                                            ? ""
+                                            : "; no time for %d of %d checks"
+                                                    .formatted(
+                                                            archive.skipped(),
+                                                            archive.checked()
+                                                                    + archive.skipped())));
         }
     }
 

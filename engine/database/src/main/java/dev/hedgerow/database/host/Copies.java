@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -32,6 +33,9 @@ public final class Copies {
 
     /** Further copies of one kind are only counted. */
     private static final int LISTED_MAX = 20;
+
+    /** In one transaction. */
+    private static final int FORGOTTEN_MAX = 5_000;
 
     private final Store store;
     private final Map<String, Source> sources = new LinkedHashMap<>();
@@ -53,6 +57,12 @@ public final class Copies {
                                                 ? each
                                                 : "of the operator"
                                                         + each.substring(each.lastIndexOf(','))));
+        sources.put(
+                "unrecorded",
+                (now, graph) ->
+                        LostCommits.gaps(now)
+                                .filter(gap -> gap.restore().isAfter(graph.created()))
+                                .map(Copies::unrecorded));
         sources.put(FORK, (now, graph) -> recorded(now, graph, FORK));
         sources.put(DUMP, (now, graph) -> recorded(now, graph, DUMP));
         sources.put(EXPORT, (now, graph) -> recorded(now, graph, EXPORT));
@@ -83,6 +93,30 @@ public final class Copies {
     /** Records a backup, so that later reports name it. */
     public static void recordBackup(Transaction tx, CommitTimestamp upTo, String place) {
         tx.put(SERVICE.key(BACKUP, upTo, place), Tuple.of());
+    }
+
+    /** The same for a backup that {@link #forgetBackups} can find by its id. */
+    public static void recordBackup(Transaction tx, CommitTimestamp upTo, String place, String id) {
+        tx.put(SERVICE.key(BACKUP, upTo, place, id), Tuple.of());
+    }
+
+    /** Removes the records of backups of which nothing is left in a place. */
+    public static void forgetBackups(Store store, String place, Predicate<String> isGone) {
+        store.transact(tx -> {
+            StreamSupport.stream(
+                            tx.snapshot().stream(KeyRange.below(SERVICE, Tuple.of(BACKUP)))
+                                    .spliterator(),
+                            false)
+                    .map(Reader.Entry::key)
+                    .filter(key ->
+                            key.tuple().size() > 3
+                                    && key.tuple().string(2).equals(place)
+                                    && isGone.test(key.tuple().string(3)))
+                    .limit(FORGOTTEN_MAX)
+                    .toList()
+                    .forEach(tx::delete);
+            return place;
+        });
     }
 
     /** Records a fork. Its own forks and dumps are in its own reports. */
@@ -142,6 +176,13 @@ public final class Copies {
                 StreamSupport.stream(now.stream(since).spliterator(), false)
                         .map(entry -> entry.key().tuple())
                         .map(key -> backup(key.string(2), key.stamp(1))));
+    }
+
+    private static String unrecorded(LostCommits.Gap gap) {
+        return "backups, forks, dumps and exports that were made between %s and the restore of this store at %s"
+                .formatted(
+                        gap.backup().instant().truncatedTo(ChronoUnit.SECONDS),
+                        gap.restore().instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
     private static String backup(String place, CommitTimestamp upTo) {

@@ -456,7 +456,7 @@ public final class ConfigurationReader {
         }
     }
 
-    private String word(NodeOption nodeOption, List<String> words) {
+    String word(NodeOption nodeOption, List<String> words) {
         Value value = value(nodeOption);
         if (!words.contains(value.text())) {
             violations.add(

@@ -2,10 +2,14 @@ package dev.hedgerow.server.node;
 
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.AllowedLocations;
+import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.S3Service;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.LocalPaths;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +151,38 @@ record EgressReader(ConfigurationReader reader, Path data) {
                 period(NodeOption.HIBERNATE_AFTER),
                 period(NodeOption.BACKUP_INTERVAL),
                 period(NodeOption.BACKUP_RETENTION).orElse(Duration.ZERO),
+                keys(),
                 false);
+    }
+
+    private ArchiveKeys keys() {
+        NodeOption option = NodeOption.ARCHIVE_KEY_FILE;
+        boolean allowsPlaintext =
+                reader.word(NodeOption.ARCHIVE_PLAINTEXT, List.of("true", "false")).equals("true");
+        if (reader.list(option).isEmpty()) {
+            if (allowsPlaintext) {
+                reader.reject(NodeOption.ARCHIVE_PLAINTEXT, "needs keys", "set archive-key-file");
+            }
+            return ArchiveKeys.NONE;
+        }
+        if (reader.list(NodeOption.ARCHIVE_LOCATION).isEmpty()) {
+            reader.reject(option, "needs a place for archives", "set archive-location");
+        }
+        return reader.parsed(
+                        option,
+                        file -> {
+                            try {
+                                return ArchiveKeys.parse(
+                                        Files.readAllLines(
+                                                reader.directory(option, file),
+                                                StandardCharsets.ISO_8859_1),
+                                        allowsPlaintext);
+                            } catch (IOException e) {
+                                throw HedgerowException.ofFile(
+                                        e, "Cannot read the keys in " + file);
+                            }
+                        })
+                .orElse(ArchiveKeys.NONE);
     }
 
     private Optional<Duration> period(NodeOption option) {

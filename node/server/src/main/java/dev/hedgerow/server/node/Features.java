@@ -129,6 +129,14 @@ public record Features(
                 "Since the last scheduled backup of this cell began; 0 without backup-interval",
                 () -> seconds(archives.figures().cellBackup()));
         meters.gauge(
+                "hedgerow.backup.interval.seconds",
+                "The setting backup-interval; 0 without it",
+                () -> seconds(archives.figures().backupInterval()));
+        meters.gauge(
+                "hedgerow.graph.backups.overdue",
+                "Graphs whose last backup is older than three runs of their schedule",
+                () -> archives.figures().overdueGraphs());
+        meters.gauge(
                 "hedgerow.graph.backup.age.seconds",
                 "The oldest last backup among the graphs with a schedule for backups",
                 () -> seconds(archives.figures().graphBackup()));

@@ -190,6 +190,16 @@ public enum NodeOption {
             "none",
             "a directory or s3://BUCKET/PREFIX",
             "Where the node keeps [hibernated graphs and backups](../how-to/operations/archives.md). All nodes of a cell must reach the same one."),
+    ARCHIVE_KEY_FILE(
+            "archive-key-file",
+            "none",
+            "a file",
+            "[Encrypts](../how-to/operations/archives.md#encryption) what the node writes to `archive-location`. Each line is a key; the first one writes. Without the keys, the archives are lost."),
+    ARCHIVE_PLAINTEXT(
+            "archive-plaintext",
+            "false",
+            "true or false",
+            "Whether a node with `archive-key-file` still reads the archives from before the encryption."),
     HIBERNATE_AFTER(
             "hibernate-after",
             "none",
@@ -204,7 +214,7 @@ public enum NodeOption {
             "backup-retention",
             "7d",
             "a period",
-            "How long backups stay in `archive-location`. The last one of a cell or graph always stays."),
+            "How long backups stay in `archive-location`: all for an hour, one an hour for a day, then one a day. The last one of a cell or graph always stays."),
     S3_ENDPOINT(
             "s3-endpoint",
             "none",
@@ -387,6 +397,7 @@ public enum NodeOption {
                 || this == UNSIGNED
                 || this == TLS
                 || this == BOLT_ANONYMOUS
+                || this == ARCHIVE_PLAINTEXT
                 || this == AUDIT_READS;
     }
 

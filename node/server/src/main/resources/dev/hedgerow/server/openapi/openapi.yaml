@@ -1330,6 +1330,14 @@ paths:
       responses:
         "201": {description: Created, content: {"application/json": {schema: {$ref: "#/components/schemas/Graph"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/archive:
+    get:
+      tags: [Archive]
+      operationId: checkArchive
+      description: "Reads the index of each hibernated graph of this node's cell, and the newest manifest of each series of backups. Lists the keys that they need."
+      responses:
+        "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ArchiveStatus"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/cells:
     get:
       tags: [Fleet]
@@ -2175,6 +2183,18 @@ components:
         ifFrom: {type: string, description: "The `fromCommit` that the caller has seen. It is needed if the review was updated."}
         ifDecisions: {type: string, description: "The `decisions` that the caller has seen"}
       additionalProperties: false
+    ArchiveStatus:
+      description: "What a node can read of the archives of its cell."
+      type: object
+      required: [keys, neededKeys, plaintext, checked, skipped, problems]
+      properties:
+        location: {type: string, description: "Absent without the setting `archive-location`"}
+        keys: {type: array, items: {type: string}, description: "The ids of the node's keys; the first one writes"}
+        neededKeys: {type: array, items: {type: string}, description: "Those of the cell's hibernated graphs and backups, and of the backups of its graphs"}
+        plaintext: {type: boolean, description: "Whether some of these are not encrypted"}
+        checked: {type: integer, description: "The number of checks: one for each hibernated graph and series of backups, and one for writes"}
+        skipped: {type: integer, description: "The checks that were left after ten seconds or ten problems"}
+        problems: {type: array, items: {type: string}}
     ArchivedBackup:
       description: "A backup in the archive location."
       type: object
@@ -3874,7 +3894,8 @@ components:
       required: [graph, name]
       properties:
         graph: {type: string, description: "The name at the time of the backup"}
-        backup: {type: string, description: "Its id. Default: the newest."}
+        backup: {type: string, description: "Its id. Default: the newest, or the first after `at`."}
+        at: {type: string, description: "A time, as in a view. A last commit returns `main` to its state at that time."}
         name: {type: string, pattern: "^[A-Za-z][A-Za-z0-9._/-]{0,99}$", description: "Of the new graph"}
       additionalProperties: false
     RetainGraph:

@@ -650,6 +650,7 @@ class OpenapiLiveTest {
             server.towns("idle");
             server.ended(recorded("backUpGraph", server.post(graph + "/backup", null)).text("id"));
             server.ended(recorded("backUpCell", server.post("/v1/backups", null)).text("id"));
+            recorded("checkArchive", server.get("/v1/archive"));
             recorded("listBackups", server.get("/v1/backups?graph=idle"));
             recorded(
                     "restoreBackup",

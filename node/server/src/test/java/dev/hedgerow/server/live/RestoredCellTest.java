@@ -141,16 +141,21 @@ class RestoredCellTest {
     }
 
     @Test
-    void erasureNamesTheBackupThatTheStoreCameFrom() throws IOException {
+    void erasureNamesTheBackupThatTheStoreCameFromAndTheLaterOnes() throws IOException {
         fleet.create("shop", "east");
         restore("east");
+        fleet.cell("east").post("/v1/backup", Map.of("folder", folder.resolve("later").toString()));
         fleet.stop("east");
 
         try (var east = start("second", "cell")) {
             fleet.create("later", "east");
 
-            assertThat(remainingAfterErasure(east, "shop")).contains("restored from");
-            assertThat(remainingAfterErasure(east, "later")).doesNotContain("restored from");
+            assertThat(remainingAfterErasure(east, "shop"))
+                    .contains(
+                            "restored from",
+                            "backups, forks, dumps and exports that were made between");
+            assertThat(remainingAfterErasure(east, "later"))
+                    .doesNotContain("restored from", "made between");
         }
     }
 
