@@ -91,6 +91,7 @@
     <dep.jetty>12.1.15</dep.jetty>
     <dep.titanium>2.0.0</dep.titanium>
     <dep.netty>4.2.22.Final</dep.netty>
+    <dep.opentelemetry>1.68.0</dep.opentelemetry>
     <dep.ratis>3.3.0</dep.ratis>
     <dep.ratis-thirdparty>1.1.0</dep.ratis-thirdparty>
     <dep.rocksdb>11.8.1</dep.rocksdb>
@@ -106,6 +107,8 @@
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${dep.netty}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${dep.jetty}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>bom</artifactId><version>${dep.awssdk}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-bom</artifactId><version>${dep.opentelemetry}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.opentelemetry.proto</groupId><artifactId>opentelemetry-proto</artifactId><version>1.11.0-alpha</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${dep.assertj}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${dep.archunit}</version></dependency>

@@ -11,10 +11,15 @@ import java.util.concurrent.locks.Lock;
 import java.util.random.RandomGenerator;
 
 /**
- * The environment of a node: clock, threads and random numbers. Code gets it as a parameter, so
- * that a test can simulate a whole node from one seed.
+ * The environment of a node: clock, threads, random numbers and tracer. Code gets it as a
+ * parameter, so that a test can simulate a whole node from one seed.
  */
-public record Environment(Clock clock, Threads threads, RandomGenerator random) {
+public record Environment(Clock clock, Threads threads, RandomGenerator random, Tracer tracer) {
+    /** An environment without traces. */
+    public Environment(Clock clock, Threads threads, RandomGenerator random) {
+        this(clock, threads, random, Tracer.NONE);
+    }
+
     /**
      * The environment of this machine, with its clock and threads, and unpredictable random
      * numbers.
@@ -28,7 +33,11 @@ public record Environment(Clock clock, Threads threads, RandomGenerator random) 
      * store, so that all nodes agree on it.
      */
     public Environment withTime(InstantSource time) {
-        return new Environment(new SharedTimeClock(clock, time), threads, random);
+        return new Environment(new SharedTimeClock(clock, time), threads, random, tracer);
+    }
+
+    public Environment withTracer(Tracer other) {
+        return new Environment(clock, threads, random, other);
     }
 
     /** A clock with wall time from another source. It waits on the clock of the machine. */

@@ -8,7 +8,6 @@ import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.query.QueryExecutor.Call;
 import dev.hedgerow.query.transaction.Workspace;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +74,7 @@ final class Batches implements PreparedQuery.Transactions {
                                             .runBatches(
                                                     this,
                                                     call.request().parameters(),
-                                                    executor.limits(
-                                                            call.with(call.log(), account)));
+                                                    executor.limits(call.with(account)));
                             Update.Result last =
                                     commit(
                                             rest.query(),

@@ -11,7 +11,6 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.query.QueryExecutor.Call;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.transaction.Workspace;
@@ -102,8 +101,7 @@ public final class GraphTransaction implements AutoCloseable {
                         options.cancellation(),
                         job,
                         Optional.of(entry));
-        QueryExecutor.Plan plan =
-                executor.admitted(call, each -> executor.plan(each, withPending(version(each))));
+        QueryExecutor.Plan plan = executor.admitAndPlan(call, each -> withPending(version(each)));
         PreparedQuery query = plan.query();
         Optional<SchemaRule.Command> command = query.command(request.parameters());
         if (command.isPresent()) {
@@ -139,7 +137,7 @@ public final class GraphTransaction implements AutoCloseable {
                         (tracked, allowed) -> {
                             var update = new Update(executor, tracked, own, allowed);
                             Update.Result last = commits ? update.autoCommit(query) : update.run();
-                            tracked.log().ended(last.answer().rows().size());
+                            tracked.log().ended(last.answer());
                             return last;
                         });
         committed =
@@ -177,7 +175,8 @@ public final class GraphTransaction implements AutoCloseable {
     private GraphVersion version(Call call) {
         if (workspace != null || (isSerializable() && options.kind() != Kind.AUTO_COMMIT)) {
             Workspace own = workspace(Update.branch(call));
-            GraphVersion version = own.snapshot(call.deadline(), call.account());
+            GraphVersion version =
+                    executor.stage("snapshot", () -> own.snapshot(call.deadline(), call.account()));
             if (isSerializable() && onlyReads()) {
                 own.pin();
             }

@@ -133,7 +133,7 @@ public final class Queries {
         this.releases = new Releases(store, versions, locks, clock);
         this.warm = new Warm(graphs, releases, clock);
         this.running = new RunningQueries(environment);
-        this.slow = new SlowQueryLog(clock, settings.slow());
+        this.slow = new SlowQueryLog(environment, settings.slow());
         this.models = settings.models();
         this.embeddings =
                 new EmbeddingQueue(

@@ -55,7 +55,7 @@ public record QueryAnswer(
 
     static QueryAnswer of(
             GraphVersion version,
-            QueryExecutor.Call call,
+            Call call,
             PreparedQuery query,
             ResultRows rows,
             double milliseconds) {

@@ -21,7 +21,6 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.admission.WorkScheduler;
-import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.compare.CountedRows;
 import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.query.transaction.WriteRetries;
@@ -33,6 +32,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Executes queries: waits for admission, resolves the snapshot, and runs the plan. An {@link
@@ -74,54 +74,6 @@ final class QueryExecutor {
         this.environment = environment;
     }
 
-    /** A request with its deadline, the way to cancel it, and its measurements. */
-    record Call(
-            Graph graph,
-            ViewAddress at,
-            QueryRequest request,
-            Control control,
-            SlowQueryLog.Entry log,
-            ResourceAccount account) {
-        /**
-         * What ends a call early.
-         *
-         * @param session the {@link GraphTransaction} whose statement it is
-         */
-        record Control(
-                Deadline deadline,
-                Cancellation cancellation,
-                WorkScheduler.Job job,
-                Optional<RunningQueries.Entry> session) {}
-
-        boolean isOfSession() {
-            return control.session().isPresent();
-        }
-
-        Call with(SlowQueryLog.Entry measured, ResourceAccount admitted) {
-            return new Call(graph, at, request, control, measured, admitted);
-        }
-
-        Deadline deadline() {
-            return control.deadline();
-        }
-
-        Cancellation cancellation() {
-            return control.cancellation();
-        }
-
-        WriteTurns.WaitLimit waitLimit() {
-            return new WriteTurns.WaitLimit(deadline(), cancellation()::isRequested);
-        }
-
-        /**
-         * A session gets the plan of {@code EXPLAIN} and {@code PROFILE} beside the rows, not
-         * instead of them.
-         */
-        List<String> columns(PreparedQuery query) {
-            return isOfSession() ? query.resultColumns() : query.columns();
-        }
-    }
-
     /** A query with the version that it was planned for. */
     record Plan(GraphVersion version, PreparedQuery query) {}
 
@@ -131,7 +83,7 @@ final class QueryExecutor {
                 call.control().job(),
                 call.graph().id().value(),
                 call.deadline(),
-                account -> work.apply(call.with(call.log(), account)));
+                account -> work.apply(call.with(account)));
     }
 
     private Call call(Graph graph, ViewAddress at, QueryRequest request) {
@@ -155,15 +107,29 @@ final class QueryExecutor {
 
     /** Runs work as a running query, and adds it to the statistics. */
     <T> T tracked(Call call, WriteAccess access, BiFunction<Call, WriteAccess, T> work) {
-        try (var entry = running.begin(call);
-                var measured = log.begin(call.graph(), call.request())) {
-            return work.apply(
-                    call.with(measured, call.account()),
-                    branch -> {
-                        WriteAccess.Author author = access.allow(branch);
-                        entry.changes(branch);
-                        return author;
-                    });
+        return call.log()
+                .measure(() -> {
+                    try (var entry = running.begin(call)) {
+                        return work.apply(
+                                call,
+                                branch -> {
+                                    WriteAccess.Author author = access.allow(branch);
+                                    entry.changes(branch);
+                                    return author;
+                                });
+                    }
+                });
+    }
+
+    /**
+     * Plans a statement that will be {@link #tracked} when it runs, and logs a failure before that.
+     */
+    Plan admitAndPlan(Call call, Function<Call, GraphVersion> version) {
+        try {
+            return admitted(call, each -> plan(each, version.apply(each)));
+        } catch (HedgerowException e) {
+            call.log().failed(e.failure());
+            throw e;
         }
     }
 
@@ -175,7 +141,7 @@ final class QueryExecutor {
                     Read read = admitted(call, this::read);
                     QueryAnswer answer =
                             read.answer().orElseGet(() -> update(call, read.query(), allowed));
-                    call.log().ended(answer.rows().size());
+                    call.log().ended(answer);
                     return answer;
                 });
     }
@@ -221,7 +187,7 @@ final class QueryExecutor {
         return environment;
     }
 
-    Plan plan(Call call, GraphVersion version) {
+    private Plan plan(Call call, GraphVersion version) {
         return new Plan(version, prepare(call, version, each -> prepare(call, each)));
     }
 
@@ -258,12 +224,15 @@ final class QueryExecutor {
 
     PreparedQuery prepare(Call call, GraphVersion version) {
         PreparedQuery query =
-                plans.prepare(
-                        call.graph().id(),
-                        version,
-                        call.request(),
-                        call.deadline(),
-                        call.account());
+                stage(
+                        "plan",
+                        () ->
+                                plans.prepare(
+                                        call.graph().id(),
+                                        version,
+                                        call.request(),
+                                        call.deadline(),
+                                        call.account()));
         query.requireDatabase(call.request().dbms());
         call.log().planned(query);
         return query;
@@ -290,10 +259,16 @@ final class QueryExecutor {
     }
 
     GraphVersion version(Call call) {
-        if (call.request().merged().isPresent()) {
-            return merged(call, call.request().merged().get());
-        }
-        return releases.read(call.graph(), call.at(), at -> version(call, at));
+        return stage(
+                "snapshot",
+                () ->
+                        call.request().merged().isPresent()
+                                ? merged(call, call.request().merged().get())
+                                : releases.read(call.graph(), call.at(), at -> version(call, at)));
+    }
+
+    <T> T stage(String name, Supplier<T> work) {
+        return environment.tracer().stage(name, work);
     }
 
     GraphVersion version(Call call, ViewAddress at) {
@@ -434,16 +409,22 @@ final class QueryExecutor {
         boolean showsPlan = !call.isOfSession() && (query.isExplained() || query.isProfiled());
         Runnable release = versions.hold(call.graph().id(), version);
         try {
+            call.log().reads(version.commit());
+            QueryLimits limits =
+                    limits(call)
+                            .spillingTo(
+                                    scheduler.spillSpace(
+                                            call.account(), call.graph().id(), version));
             PreparedQuery.Summary summary =
-                    query.execute(
-                            data,
-                            call.request().parameters(),
-                            limits(call)
-                                    .spillingTo(
-                                            scheduler.spillSpace(
-                                                    call.account(), call.graph().id(), version)),
-                            call.request().dbms(),
-                            showsPlan ? _ -> true : rows);
+                    stage(
+                            "execution",
+                            () ->
+                                    query.execute(
+                                            data,
+                                            call.request().parameters(),
+                                            limits,
+                                            call.request().dbms(),
+                                            showsPlan ? _ -> true : rows));
             call.log().used(summary.peakBytes());
             if (showsPlan) {
                 summary.plan().forEach(rows::accept);
@@ -465,7 +446,7 @@ final class QueryExecutor {
 
     Optional<QueryStream> stream(Graph graph, ViewAddress at, QueryRequest request) {
         Call call = call(graph, at, request);
-        Plan plan = admitted(call, each -> plan(each, version(each)));
+        Plan plan = admitAndPlan(call, this::version);
         if (plan.query().isUpdate()) {
             return Optional.empty();
         }
@@ -488,7 +469,6 @@ final class QueryExecutor {
 
     private QueryStream.Summary stream(Call call, Plan plan, Consumer<QueryStream.Page> sink) {
         long begun = clock.nanos();
-        call.log().planned(plan.query());
         var rows = new StreamedRows(call.account(), call.request().limits().maxRows(), sink);
         PreparedQuery.Summary run =
                 execute(call, plan.query(), plan.version(), plan.version().data(), rows);

@@ -208,7 +208,7 @@ public final class RunningQueries {
     }
 
     /** Fails like {@link #open}. */
-    Statement begin(QueryExecutor.Call call) {
+    Statement begin(Call call) {
         QueryRequest request = call.request();
         Entry entry =
                 call.control()

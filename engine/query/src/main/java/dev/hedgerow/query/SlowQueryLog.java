@@ -1,10 +1,15 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.slow.Durations;
 import dev.hedgerow.query.slow.QueryText;
 import java.lang.System.Logger.Level;
@@ -16,11 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Statistics of the queries that this node has run since its start, by their text without values.
- * It also logs queries that take long. Values of parameters are private and not logged.
+ * It also writes the query log, and the span of each query. Literals and parameters are private,
+ * and in neither.
  *
  * <p>It keeps a limited number of texts: those that took most time together.
  */
@@ -33,6 +40,7 @@ public final class SlowQueryLog {
     private static final int TEXT_MAX = 4_000;
 
     private final Clock clock;
+    private final Tracer tracer;
     private final Duration threshold;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Key, Totals> texts = new LinkedHashMap<>();
@@ -86,18 +94,21 @@ public final class SlowQueryLog {
         MEMORY
     }
 
-    SlowQueryLog(Clock clock, Duration threshold) {
-        this.clock = clock;
+    SlowQueryLog(Environment environment, Duration threshold) {
+        this.clock = environment.clock();
+        this.tracer = environment.tracer();
         this.threshold = threshold;
     }
 
     /** Measures one query from its request to its end. */
-    final class Entry implements AutoCloseable {
+    final class Entry {
         private final Graph graph;
         private final QueryRequest request;
         private final long begun = clock.nanos();
         private long rows = -1;
         private long bytes;
+        private boolean isCommand;
+        private @Nullable CommitTimestamp commit;
         private @Nullable PreparedQuery plan;
 
         private Entry(Graph graph, QueryRequest request) {
@@ -109,6 +120,10 @@ public final class SlowQueryLog {
             plan = query;
         }
 
+        void reads(CommitTimestamp snapshot) {
+            commit = snapshot;
+        }
+
         void used(long peak) {
             bytes = Math.max(bytes, peak);
         }
@@ -118,37 +133,96 @@ public final class SlowQueryLog {
             rows = number;
         }
 
-        /** Queries that were never planned have errors, and do not count. */
-        @Override
-        public void close() {
+        void ended(QueryAnswer answer) {
+            rows = answer.rows().size();
+            commit = answer.commit();
+            isCommand = answer.command().isPresent();
+        }
+
+        /** Runs the query in its span, and records its end. */
+        <T> T measure(Supplier<T> work) {
+            Span span = tracer.current().child(Tracer.Kind.INTERNAL, "query");
+            return span.around(() -> {
+                // the sink of a stream throws exceptions of its own when its client stops reading
+                String outcome = "aborted";
+                try {
+                    T result = work.get();
+                    outcome = "ok";
+                    return result;
+                } catch (HedgerowException e) {
+                    outcome = e.failure().code();
+                    throw e;
+                } finally {
+                    describe(span);
+                    end(outcome);
+                }
+            });
+        }
+
+        /** Records the end of a query that has failed before {@link #measure}. */
+        void failed(Failure failure) {
+            end(failure.code());
+        }
+
+        private void end(String outcome) {
             long nanos = clock.nanos() - begun;
+            // queries that were never planned have errors, and do not count
             if (plan != null) {
                 add(this, plan, nanos);
             }
-            if (rows >= 0 && nanos >= threshold.toNanos()) {
-                log(this, nanos);
+            // the caller executes a command, so its outcome is not known here
+            if (!isCommand && nanos >= threshold.toNanos() && LOG.isLoggable(Level.INFO)) {
+                LOG.log(Level.INFO, "query {0}", fields(outcome, nanos));
             }
+        }
+
+        private void describe(Span span) {
+            if (span.isRecorded()) {
+                span.set("db.namespace", graph.entry().name());
+                span.set("hedgerow.tenant", graph.entry().tenant());
+                text().ifPresent(text -> span.set("db.query.text", text));
+                if (commit != null) {
+                    span.set("hedgerow.commit", commit.toString());
+                }
+                if (rows >= 0) {
+                    span.set("db.response.returned_rows", rows);
+                }
+            }
+        }
+
+        private Map<String, Object> fields(String outcome, long nanos) {
+            var fields = new LinkedHashMap<String, Object>();
+            fields.put("outcome", outcome);
+            fields.put("ms", nanos / 1_000 / 1e3);
+            if (rows >= 0) {
+                fields.put("rows", rows);
+            }
+            fields.put("tenant", graph.entry().tenant());
+            fields.put("graph", graph.entry().name());
+            if (commit != null) {
+                fields.put("commit", commit.toString());
+            }
+            fields.put("actor", request.dbms().user());
+            tracer.current().traceId().ifPresent(id -> fields.put("trace", id));
+            text().ifPresent(text -> fields.put("text", text));
+            return fields;
+        }
+
+        /** Empty without a plan: after a stray quote, values look like names. */
+        private Optional<String> text() {
+            if (plan == null) {
+                return Optional.empty();
+            }
+            String text = request.text().strip();
+            return Optional.of(
+                    text.length() <= LOGGED_MAX
+                            ? QueryText.withoutValues(text)
+                            : QueryText.withoutValues(text.substring(0, LOGGED_MAX)) + "…");
         }
     }
 
     Entry begin(Graph graph, QueryRequest request) {
         return new Entry(graph, request);
-    }
-
-    private static void log(Entry entry, long nanos) {
-        String text = Cypher.withoutPassword(entry.request.text().strip());
-        LOG.log(
-                Level.INFO,
-                () ->
-                        "slow query: %,d ms, %,d rows, graph %s of %s: %s"
-                                .formatted(
-                                        nanos / 1_000_000,
-                                        entry.rows,
-                                        entry.graph.entry().name(),
-                                        entry.graph.entry().tenant(),
-                                        text.length() <= LOGGED_MAX
-                                                ? text
-                                                : text.substring(0, LOGGED_MAX) + "…"));
     }
 
     private void add(Entry entry, PreparedQuery plan, long nanos) {

@@ -8,7 +8,6 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.query.QueryExecutor.Call;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.transaction.Draft;
 import dev.hedgerow.query.transaction.Workspace;
@@ -139,7 +138,9 @@ final class Update {
     private Draft<Result> execute(Call admitted) {
         WriteAccess.Author signer = access.allow(workspace.branch());
         author = signer;
-        GraphVersion version = workspace.snapshot(call.deadline(), admitted.account());
+        GraphVersion version =
+                executor.stage(
+                        "snapshot", () -> workspace.snapshot(call.deadline(), admitted.account()));
         QueryExecutor.requireCommit(version, call);
         PreparedQuery query = planner.apply(admitted, version);
         var rows = new ResultRows(call.request().limits(), true, admitted.account());

@@ -8,24 +8,31 @@ import java.util.List;
  *
  * @param path segments separated by {@code /}; a segment in braces is a parameter
  * @param probe answered even if other calls have reached their limits; its handler must not block
+ * @param traced whether its calls get spans; scrapes, files and heartbeats would drown the others
  */
-public record HttpRoute(String method, String path, Handler handler, boolean probe) {
+public record HttpRoute(
+        String method, String path, Handler handler, boolean probe, boolean traced) {
 
     public static HttpRoute of(Endpoint<?, ?> endpoint, Handler handler) {
-        return new HttpRoute(endpoint.method(), endpoint.path(), handler, false);
+        return new HttpRoute(
+                endpoint.method(), endpoint.path(), handler, false, endpoint.needsToken());
     }
 
     /** A route for health checks, which are answered under every load. */
     public static HttpRoute probe(String path, Handler handler) {
-        return new HttpRoute("GET", path, handler, true);
+        return new HttpRoute("GET", path, handler, true, false);
     }
 
     public static HttpRoute get(String path, Handler handler) {
-        return new HttpRoute("GET", path, handler, false);
+        return new HttpRoute("GET", path, handler, false, false);
     }
 
     public static HttpRoute post(String path, Handler handler) {
-        return new HttpRoute("POST", path, handler, false);
+        return new HttpRoute("POST", path, handler, false, false);
+    }
+
+    public HttpRoute withTraces() {
+        return new HttpRoute(method, path, handler, probe, true);
     }
 
     List<String> segments() {

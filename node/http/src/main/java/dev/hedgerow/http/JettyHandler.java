@@ -9,6 +9,8 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -81,7 +83,9 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             meters.count(request.getMethod(), found.route().path(), reply.status(), took);
             writer.writeLater(reply, callback);
         } else {
-            environment.threads().start("http", () -> run(request, response, writer, callback));
+            environment
+                    .threads()
+                    .start("http", () -> run(request, match, response, writer, callback));
         }
         return true;
     }
@@ -107,12 +111,18 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         }
     }
 
-    private void run(Request request, Response response, ReplyWriter writer, Callback callback) {
+    private void run(
+            Request request,
+            Routes.Match match,
+            Response response,
+            ReplyWriter writer,
+            Callback callback) {
         long begun = clock.nanos();
         Outcome outcome = new Outcome();
         Throwable failure = null;
+        Span span = span(request, match);
         try {
-            serve(request, writer, outcome);
+            serve(request, match, writer, outcome);
         } catch (ClientDisconnected | IOException e) {
             outcome.disconnected = true;
             failure = e;
@@ -120,6 +130,8 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
             LOG.log(Level.ERROR, "request %s could not be answered".formatted(line(request)), e);
             failure = e;
         }
+        span.set("http.response.status_code", response.getStatus());
+        span.close();
         // after that, request and response belong to the next call
         Duration took = Duration.ofNanos(clock.nanos() - begun);
         meters.count(request.getMethod(), outcome.route, response.getStatus(), took);
@@ -136,11 +148,30 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
         }
     }
 
-    private void serve(Request request, ReplyWriter writer, Outcome outcome) throws IOException {
+    /** It has the route and not the path, which can contain the key of a row. */
+    private Span span(Request request, Routes.Match match) {
+        Tracer tracer = environment.tracer();
+        if (tracer.equals(Tracer.NONE)
+                || !(match instanceof Routes.Match.Found found)
+                || !found.route().traced()) {
+            return Span.NONE;
+        }
+        HttpRoute route = found.route();
+        Span span =
+                tracer.begin(
+                        Tracer.Kind.SERVER,
+                        route.method() + " " + route.path(),
+                        Optional.ofNullable(request.getHeaders().get(Tracer.TRACEPARENT)));
+        span.set("http.request.method", route.method());
+        span.set("http.route", route.path());
+        return span;
+    }
+
+    private void serve(Request request, Routes.Match match, ReplyWriter writer, Outcome outcome)
+            throws IOException {
         boolean entered = false;
         try (var reservation = new Reservation()) {
             checkAddress(request);
-            Routes.Match match = match(request);
             if (!(match instanceof Routes.Match.Found found)) {
                 writer.write(notFound(request, match), reservation);
                 return;
@@ -234,8 +265,9 @@ final class JettyHandler extends Handler.Abstract.NonBlocking {
                 Map.of("request", id));
     }
 
-    private static void writeProblem(ReplyWriter writer, HedgerowException e, Request request)
+    private void writeProblem(ReplyWriter writer, HedgerowException e, Request request)
             throws IOException {
+        environment.tracer().current().fail(e.failure());
         if (e.failure().kind().ours() && e.getCause() != null && e.failure() != Failure.MOVED) {
             LOG.log(Level.WARNING, "%s: %s".formatted(line(request), e.getMessage()), e);
         }

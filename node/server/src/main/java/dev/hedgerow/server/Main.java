@@ -32,6 +32,7 @@ import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
+import dev.hedgerow.server.trace.OtlpTracer;
 import dev.hedgerow.store.Stores;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -67,6 +68,7 @@ public final class Main {
 
     private final NodeConfiguration configuration;
     private final Optional<ManagedStart> managed;
+    private final Optional<OtlpTracer> tracer;
     private final Environment world;
     private final RestContext restContext;
     private final Gateway gateway;
@@ -78,10 +80,20 @@ public final class Main {
     private final Instant startedAt;
 
     private Main(
-            NodeConfiguration configuration, Optional<ManagedStart> managed, Environment world) {
+            NodeConfiguration configuration, Optional<ManagedStart> managed, Environment machine) {
         this.managed = managed;
         this.configuration = configuration;
-        this.world = world;
+        this.tracer =
+                configuration
+                        .logging()
+                        .collector()
+                        .map(url ->
+                                new OtlpTracer(
+                                        url,
+                                        configuration.logging().sample(),
+                                        buildVersion(),
+                                        machine));
+        this.world = tracer.isEmpty() ? machine : machine.withTracer(tracer.get());
         this.restContext =
                 new RestContext(world, configuration.quotas(), LIMITS.bodies().memoryMax());
         this.gateway = new Gateway(restContext, world);
@@ -199,6 +211,7 @@ public final class Main {
             gateway.open(started.core().locator(), started.cellClient(), meters);
             restContext.open(started.core(), started.routes(), started.id());
             started.measure(meters, configuration.data(), world);
+            tracer.ifPresent(traces -> traces.measure(meters));
             started.warmUp(world);
         } catch (RuntimeException | Error e) {
             httpServer.close();
@@ -445,6 +458,7 @@ public final class Main {
             httpServer.close();
             tables.get().ifPresent(DynamoDbEndpoint::close);
             node.close();
+            tracer.ifPresent(OtlpTracer::close);
             files.withdraw();
         } finally {
             stopped.countDown();

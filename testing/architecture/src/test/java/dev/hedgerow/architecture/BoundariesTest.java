@@ -95,6 +95,10 @@ final class BoundariesTest {
             onlyIn("org.apache.lucene..", "dev.hedgerow.search..");
 
     @ArchTest
+    static final ArchRule OPENTELEMETRY_IS_KNOWN_TO_THE_EXPORT_OF_TRACES =
+            onlyIn("io.opentelemetry..", "dev.hedgerow.server.trace..");
+
+    @ArchTest
     static final ArchRule JETTY_IS_KNOWN_TO_THE_SERVER =
             onlyIn("org.eclipse.jetty..", "dev.hedgerow.http..");
 

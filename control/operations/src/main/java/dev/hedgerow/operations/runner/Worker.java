@@ -3,6 +3,8 @@ package dev.hedgerow.operations.runner;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationError;
 import dev.hedgerow.operations.OperationType;
@@ -110,7 +112,13 @@ public final class Worker implements Runnable {
     private Optional<RunOutcome> run(Operation operation, Claim claim) {
         OperationType<?> type = types.find(operation.kind()).orElseThrow();
         var steps = new WorkerSteps(operationsContext, workerPool, claim, operation, failpoints);
-        return run(type, operation, steps);
+        Tracer tracer = operationsContext.environment().tracer();
+        try (Span span =
+                tracer.begin(
+                        Tracer.Kind.INTERNAL, "operation " + operation.kind(), Optional.empty())) {
+            span.set("hedgerow.operation", operation.id().value());
+            return run(type, operation, steps);
+        }
     }
 
     /**
@@ -153,6 +161,7 @@ public final class Worker implements Runnable {
     private RunOutcome broken(
             OperationType<?> type, Operation operation, WorkerSteps steps, Throwable cause) {
         OperationError operationError = fault(operation, steps, cause);
+        operationsContext.environment().tracer().current().fail(operationError.code());
         if (operationError.code() == Failure.INTERNAL) {
             LOG.log(Level.ERROR, "Operation " + operation.id() + " failed unexpectedly", cause);
         }

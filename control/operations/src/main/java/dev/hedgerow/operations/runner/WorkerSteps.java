@@ -4,6 +4,8 @@ import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Origin;
@@ -148,9 +150,21 @@ final class WorkerSteps implements Steps {
 
     private String perform(String name, Supplier<String> body) {
         RecordedStep before = pass(name);
-        if (before != null) {
-            return before.result();
-        }
+        return before != null ? before.result() : span(name).around(() -> performNew(name, body));
+    }
+
+    private Span span(String name) {
+        Span span =
+                operationsContext
+                        .environment()
+                        .tracer()
+                        .current()
+                        .child(Tracer.Kind.INTERNAL, "step");
+        span.set("hedgerow.step", name);
+        return span;
+    }
+
+    private String performNew(String name, Supplier<String> body) {
         Instant began = operationsContext.records().now();
         operationsContext.store().transact(tx -> started(tx, name));
         failpoints.reached(RunnerFailpoint.STEP_STARTED);
@@ -164,9 +178,10 @@ final class WorkerSteps implements Steps {
 
     private String performIn(String name, Function<Transaction, String> body) {
         RecordedStep before = pass(name);
-        if (before != null) {
-            return before.result();
-        }
+        return before != null ? before.result() : span(name).around(() -> performNewIn(name, body));
+    }
+
+    private String performNewIn(String name, Function<Transaction, String> body) {
         Instant began = operationsContext.records().now();
         var options = TransactionOptions.DEFAULT.withTimeout(TransactionOptions.TIMEOUT_MAX);
         String committed =

@@ -69,7 +69,7 @@ public final class Copies {
                 "logs",
                 (_, _) ->
                         Stream.of(
-                                "slow queries and errors in the log files of the nodes can quote values"));
+                                "slow requests and errors in the log files of the nodes can quote values"));
         sources.put(
                 "texts",
                 (_, _) ->

@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Threads;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.QueryLoad;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +34,7 @@ public final class WorkScheduler {
 
     private final Clock clock;
     private final Threads threads;
+    private final Tracer tracer;
     private final LongAdder helpers = new LongAdder();
     private final QuerySlots slots;
     private final MemoryPool pool;
@@ -45,6 +47,7 @@ public final class WorkScheduler {
         this.spills = spills;
         this.clock = environment.clock();
         this.threads = environment.threads();
+        this.tracer = environment.tracer();
         this.slots = new QuerySlots(clock, slots);
         this.pool = new MemoryPool(bytes);
     }
@@ -85,8 +88,14 @@ public final class WorkScheduler {
     public <T extends @Nullable Object> T run(
             Job job, String graph, Deadline deadline, Function<ResourceAccount, T> work) {
         var account = new Account(job, graph, deadline);
-        account.enter(false);
-        return run(account, work);
+        return run(
+                tracer.stage(
+                        "admission",
+                        () -> {
+                            account.enter(false);
+                            return account;
+                        }),
+                work);
     }
 
     /**

@@ -44,7 +44,10 @@ public final class Tunnel implements AutoCloseable {
     /** Fails if the member does not answer. */
     static Tunnel open(Channel channel, String member, Login login, Environment environment) {
         var tunnel = new Tunnel(channel, member, environment.random().nextLong());
-        var _ = tunnel.request(Operation.OPEN, TunnelRequest.encode(login));
+        var _ =
+                tunnel.request(
+                        Operation.OPEN,
+                        TunnelRequest.encode(login, environment.tracer().current().traceparent()));
         return tunnel;
     }
 

@@ -4,6 +4,7 @@ import dev.hedgerow.bolt.session.Login;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -72,8 +73,10 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
     }
 
     /** A token has no line break. */
-    static byte[] encode(Login login) {
-        return (login.hidesWarnings()
+    static byte[] encode(Login login, Optional<String> traceparent) {
+        return (traceparent.orElse("")
+                        + "\n"
+                        + login.hidesWarnings()
                         + "\n"
                         + login.isLegacy()
                         + "\n"
@@ -86,12 +89,21 @@ record TunnelRequest(Operation operation, long tunnel, long sequence, byte[] bod
     }
 
     Login login() {
-        String[] parts = new String(body, StandardCharsets.UTF_8).split("\n", 5);
+        String[] parts = parts();
         return new Login(
+                parts[5],
                 parts[4],
-                parts[3],
-                Boolean.parseBoolean(parts[0]),
                 Boolean.parseBoolean(parts[1]),
-                parts[2]);
+                Boolean.parseBoolean(parts[2]),
+                parts[3]);
+    }
+
+    /** The span of the transaction at the near end. */
+    Optional<String> traceparent() {
+        return Optional.of(parts()[0]).filter(text -> !text.isEmpty());
+    }
+
+    private String[] parts() {
+        return new String(body, StandardCharsets.UTF_8).split("\n", 6);
     }
 }

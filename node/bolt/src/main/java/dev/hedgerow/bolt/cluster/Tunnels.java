@@ -79,7 +79,9 @@ public final class Tunnels {
                                                 fresh.inbox,
                                                 fresh,
                                                 new Session.Client.Member(
-                                                        request.login(), isOfOtherCell)));
+                                                        request.login(),
+                                                        isOfOtherCell,
+                                                        request.traceparent())));
             }
         }
         End end = ends.get(request.tunnel());

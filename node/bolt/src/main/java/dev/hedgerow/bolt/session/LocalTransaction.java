@@ -3,6 +3,7 @@ package dev.hedgerow.bolt.session;
 import dev.hedgerow.bolt.session.Session.Context;
 import dev.hedgerow.core.CypherUseCases.Database;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.database.host.CheckedTransaction;
@@ -405,5 +406,28 @@ final class LocalTransaction implements OpenTransaction {
     public void close() {
         transaction.close();
         List.copyOf(results.values()).forEach(this::remove);
+    }
+
+    /** What the options of the first request ask for. */
+    static CheckedTransaction.Settings settings(
+            Options options, Database database, boolean isAutoCommit, Cancellation cancellation) {
+        Options metadata = options.map("tx_metadata");
+        String mode = options.string("mode").orElse("w");
+        if (!mode.equals("r") && !mode.equals("w")) {
+            throw Status.violation("'mode' is r or w");
+        }
+        Object isolation = metadata.entries().getOrDefault("isolation", "read committed");
+        if (!"serializable".equals(isolation) && !"read committed".equals(isolation)) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The metadata 'isolation' is 'read committed' or 'serializable'");
+        }
+        return new CheckedTransaction.Settings(
+                isAutoCommit,
+                mode.equals("r"),
+                "serializable".equals(isolation),
+                Optional.ofNullable(metadata.entries().get("message")).map(String::valueOf),
+                Bookmarks.newest(options.strings("bookmarks").orElse(List.of()), database),
+                cancellation);
     }
 }

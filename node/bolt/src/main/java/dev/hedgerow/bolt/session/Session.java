@@ -18,6 +18,8 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +60,7 @@ public final class Session implements Runnable {
     /** The {@code BEGIN} of a transaction that has had no statement. */
     private @Nullable Request opening;
 
+    private Span span = Span.NONE;
     private boolean isAutoCommit;
     private boolean hasFailed;
 
@@ -91,7 +94,8 @@ public final class Session implements Runnable {
                 implements Client {}
 
         /** A member that forwards one transaction of its client. */
-        record Member(Login login, boolean isOfOtherCell) implements Client {}
+        record Member(Login login, boolean isOfOtherCell, Optional<String> traceparent)
+                implements Client {}
     }
 
     public Session(Context context, Inbox inbox, Link link, Client client) {
@@ -131,7 +135,7 @@ public final class Session implements Runnable {
     /** Returns whether the session goes on. */
     private boolean step() {
         try {
-            if (login == null && client instanceof Client.Member(Login forwarded, _)) {
+            if (login == null && client instanceof Client.Member(Login forwarded, _, _)) {
                 // a failure is the answer to the first request
                 logOn(forwarded);
             }
@@ -185,6 +189,7 @@ public final class Session implements Runnable {
     }
 
     private boolean fail(HedgerowException failure) {
+        span.fail(failure.failure());
         endTransaction();
         String code = Status.of(failure);
         boolean goesOn = login != null && !FATAL.contains(code);
@@ -374,6 +379,10 @@ public final class Session implements Runnable {
 
     private void open(Request request, Login user) {
         Options options = request.options();
+        span =
+                context.environment()
+                        .tracer()
+                        .begin(Tracer.Kind.SERVER, "bolt transaction", traceparent(options));
         Principal principal = principal(user);
         account.beginTransaction();
         isAutoCommit = request.kind() == Request.Kind.RUN;
@@ -394,6 +403,14 @@ public final class Session implements Runnable {
         enter(opened.handle(request));
     }
 
+    private Optional<String> traceparent(Options options) {
+        Object given = options.map("tx_metadata").entries().get(Tracer.TRACEPARENT);
+        return (client instanceof Client.Member member
+                        ? member.traceparent()
+                        : Optional.<String>empty())
+                .or(() -> given instanceof String text ? Optional.of(text) : Optional.empty());
+    }
+
     private OpenTransaction through(Tunnel tunnel, boolean mayWrite) {
         return new RemoteTransaction(
                 wire, tunnel, isAutoCommit, mayWrite, inbox.cancellation(), context);
@@ -405,7 +422,8 @@ public final class Session implements Runnable {
 
     private OpenTransaction inCell(
             Principal principal, Login user, Options options, Database database) {
-        CheckedTransaction.Settings settings = settings(options, database);
+        CheckedTransaction.Settings settings =
+                LocalTransaction.settings(options, database, isAutoCommit, inbox.cancellation());
         Optional<Duration> timeout =
                 options.integer("tx_timeout").filter(millis -> millis > 0).map(Duration::ofMillis);
         var start =
@@ -423,27 +441,6 @@ public final class Session implements Runnable {
                 .map(tunnel -> through(tunnel, true))
                 .orElseGet(
                         () -> new LocalTransaction(context, wire, account, user, database, start));
-    }
-
-    private CheckedTransaction.Settings settings(Options options, Database database) {
-        Options metadata = options.map("tx_metadata");
-        String mode = options.string("mode").orElse("w");
-        if (!mode.equals("r") && !mode.equals("w")) {
-            throw Status.violation("'mode' is r or w");
-        }
-        Object isolation = metadata.entries().getOrDefault("isolation", "read committed");
-        if (!"serializable".equals(isolation) && !"read committed".equals(isolation)) {
-            throw HedgerowException.of(
-                    Failure.INVALID_REQUEST,
-                    "The metadata 'isolation' is 'read committed' or 'serializable'");
-        }
-        return new CheckedTransaction.Settings(
-                isAutoCommit,
-                mode.equals("r"),
-                "serializable".equals(isolation),
-                Optional.ofNullable(metadata.entries().get("message")).map(String::valueOf),
-                Bookmarks.newest(options.strings("bookmarks").orElse(List.of()), database),
-                inbox.cancellation());
     }
 
     /** Takes a transaction to the database that its first statement names with {@code USE}. */
@@ -492,5 +489,7 @@ public final class Session implements Runnable {
             transaction = null;
         }
         account.endTransaction();
+        span.close();
+        span = Span.NONE;
     }
 }

@@ -26,6 +26,8 @@ import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,10 +93,21 @@ final class FleetLists {
         return JsonMapper.shared().readValue(json.content(proxy.inCell(visit, cell)), type);
     }
 
+    private <T> FanOut.Answers<Integer, T> fanOut(
+            Collection<Integer> cells, Function<Integer, T> question) {
+        Span request = environment.tracer().current();
+        return FanOut.ask(
+                environment.threads(),
+                cells,
+                cell ->
+                        request.child(Tracer.Kind.INTERNAL, "fan-out")
+                                .around(() -> question.apply(cell)));
+    }
+
     /** A mistake of the caller fails the list, whichever cell finds it. */
     private <T> FanOut.Answers<Integer, T> gather(
             Collection<Integer> cells, Function<Integer, T> question) {
-        var all = FanOut.ask(environment.threads(), cells, question);
+        var all = fanOut(cells, question);
         all.failures().values().stream()
                 .filter(e -> !e.failure().kind().ours())
                 .findFirst()
@@ -427,8 +440,7 @@ final class FleetLists {
     Reply wherever(Visit visit) {
         visit.call().requireNoFields();
         var all =
-                FanOut.ask(
-                        environment.threads(),
+                fanOut(
                         cells(),
                         cell -> {
                             Reply reply = proxy.inCell(visit, cell);

@@ -12,6 +12,8 @@ import dev.hedgerow.http.HttpCall;
 import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -70,11 +72,13 @@ final class Forwarder {
     private final CellLink link;
     private final CellClient client;
     private final MeterRegistry meters;
+    private final Tracer tracer;
 
-    Forwarder(CellLink link, CellClient client, MeterRegistry meters) {
+    Forwarder(CellLink link, CellClient client, MeterRegistry meters, Tracer tracer) {
         this.link = link;
         this.client = client;
         this.meters = meters;
+        this.tracer = tracer;
     }
 
     /**
@@ -82,11 +86,18 @@ final class Forwarder {
      *     lost
      */
     Reply forward(Visit visit, Router.Hop hop) {
+        String cell = link.peer(hop.cell()).name();
         Counter.builder("hedgerow.forwarded.requests")
                 .description("Requests that this node has sent on to another cell")
-                .tag("cell", link.peer(hop.cell()).name())
+                .tag("cell", cell)
                 .register(meters)
                 .increment();
+        Span span = tracer.current().child(Tracer.Kind.CLIENT, "forward");
+        span.set("hedgerow.cell", cell);
+        return span.around(() -> toAnyMember(visit, hop));
+    }
+
+    private Reply toAnyMember(Visit visit, Router.Hop hop) {
         // once an answer is lost, no later failure may say that nothing was written
         var lost = new ArrayList<HedgerowException>();
         try {
@@ -184,7 +195,7 @@ final class Forwarder {
         }
     }
 
-    private static HttpRequest.Builder request(Visit visit, Router.Hop hop, Cell.Member member) {
+    private HttpRequest.Builder request(Visit visit, Router.Hop hop, Cell.Member member) {
         HttpCall call = visit.call();
         try {
             HttpRequest.Builder request =
@@ -198,6 +209,9 @@ final class Forwarder {
                         }
                     });
             call.key().ifPresent(key -> request.setHeader("idempotency-key", key));
+            tracer.current()
+                    .traceparent()
+                    .ifPresent(parent -> request.setHeader(Tracer.TRACEPARENT, parent));
             hop.graph().ifPresent(graph -> request.header(GRAPH, graph.value()));
             return request.header("authorization", "Bearer " + visit.secret())
                     .header(HOPS, Integer.toString(visit.hops() + 1));

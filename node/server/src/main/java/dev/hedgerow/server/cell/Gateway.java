@@ -43,7 +43,9 @@ public final class Gateway {
     public void open(GraphLocator fleet, CellClient client, MeterRegistry meters) {
         var proxy =
                 new GraphProxy(
-                        fleet, new Forwarder(fleet.link(), client, meters), new Ids(environment));
+                        fleet,
+                        new Forwarder(fleet.link(), client, meters, environment.tracer()),
+                        new Ids(environment));
         dispatcher =
                 new Dispatcher(
                         fleet, proxy, new FleetLists(context, fleet, proxy, routes(), environment));

@@ -13,6 +13,8 @@ import dev.hedgerow.http.LocalRequests;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Span;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.rest.RestContext;
 import io.modelcontextprotocol.common.McpTransportContext;
 import io.modelcontextprotocol.json.McpJsonMapper;
@@ -62,7 +64,9 @@ public final class McpRoute {
     private record Servers(ToolSet tools, CurrentServer current, ClassicServer classic) {}
 
     public List<HttpRoute> routes() {
-        return List.of(HttpRoute.post(PATH, this::answer), HttpRoute.get(METADATA, this::metadata));
+        return List.of(
+                HttpRoute.post(PATH, this::answer).withTraces(),
+                HttpRoute.get(METADATA, this::metadata));
     }
 
     private Optional<SignIn.Client> provider(HttpCall call) {
@@ -181,9 +185,33 @@ public final class McpRoute {
                     HedgerowException.of(
                             Failure.FORBIDDEN, "This tool needs the scope graphs:propose"));
         }
-        if (!isCurrent(request)) {
-            return classic(context, text);
+        return span(request)
+                .around(() ->
+                        isCurrent(request)
+                                ? current(call, context, request)
+                                : classic(context, text));
+    }
+
+    /** Agents pass their trace in {@code _meta}, because other transports have no headers. */
+    private Span span(JsonRpc.JSONRPCRequest request) {
+        Map<?, ?> params = request.params() instanceof Map<?, ?> map ? map : Map.of();
+        Optional<String> parent =
+                params.get("_meta") instanceof Map<?, ?> meta
+                                && meta.get(Tracer.TRACEPARENT) instanceof String text
+                        ? Optional.of(text)
+                        : Optional.empty();
+        Span span = environment.tracer().begin(Tracer.Kind.INTERNAL, "mcp", parent);
+        if (span.isRecorded()) {
+            servers().tools().catalog().tools().stream()
+                    .map(ToolDescription::name)
+                    .filter(name -> name.equals(params.get("name")))
+                    .forEach(name -> span.set("gen_ai.tool.name", name));
         }
+        return span;
+    }
+
+    private Reply current(
+            HttpCall call, McpTransportContext context, JsonRpc.JSONRPCRequest request) {
         Optional<String> mismatch = mismatch(call, request);
         if (mismatch.isPresent()) {
             return error(request.id(), ErrorCodes.HEADER_MISMATCH, mismatch.get());

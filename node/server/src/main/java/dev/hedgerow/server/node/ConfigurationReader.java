@@ -192,10 +192,7 @@ public final class ConfigurationReader {
         Optional<TlsOptions> tls = tls();
         checkBind(bind, insecure || tls.isPresent());
         var listening = new ListenAddress(bind, port, dynamodb(bind), bolt(bind), tls);
-        var logs =
-                new NodeConfiguration.LogOptions(
-                        word(NodeOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
-                        word(NodeOption.LOG_LEVEL, List.of("error", "warning", "info", "debug")));
+        var logs = NodeConfiguration.LogOptions.read(this);
         var cluster =
                 new ClusterOptions(
                         given(NodeOption.CLUSTER_ADDRESS),
@@ -456,7 +453,7 @@ public final class ConfigurationReader {
         }
     }
 
-    private String word(NodeOption nodeOption, List<String> words) {
+    String word(NodeOption nodeOption, List<String> words) {
         Value value = value(nodeOption);
         if (!words.contains(value.text())) {
             violations.add(

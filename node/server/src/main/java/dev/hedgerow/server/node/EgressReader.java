@@ -70,7 +70,7 @@ record EgressReader(ConfigurationReader reader, Path data) {
                         : Optional.empty());
     }
 
-    private static URI endpoint(String url) {
+    static URI endpoint(String url) {
         if (!url.matches("https?://[^@?#\\s]+")) {
             throw new IllegalArgumentException(
                     "expected an http or https URL without user and query");

@@ -5,6 +5,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.FileHandler;
 import java.util.logging.Formatter;
@@ -102,7 +103,8 @@ public final class Logs {
 
     /**
      * Log lines as JSON: {@code {"time", "level", "logger", "message", "error", "at"}}. {@code
-     * error} has the exception and its causes, {@code at} the place where it was thrown.
+     * error} has the exception and its causes, {@code at} the place where it was thrown. If the
+     * only parameter of a message is a map, its entries are further fields.
      */
     static final class JsonLine extends Formatter {
         private static final JsonMapper JSON = JsonMapper.shared();
@@ -114,7 +116,14 @@ public final class Logs {
             line.put("time", entry.getInstant().toString());
             line.put("level", word(entry.getLevel()));
             line.put("logger", entry.getLoggerName());
-            line.put("message", formatMessage(entry));
+            if (entry.getParameters() instanceof Object[] given
+                    && given.length == 1
+                    && given[0] instanceof Map<?, ?> fields) {
+                line.put("message", entry.getMessage().replace(" {0}", ""));
+                fields.forEach((name, value) -> line.putPOJO(String.valueOf(name), value));
+            } else {
+                line.put("message", formatMessage(entry));
+            }
             if (entry.getThrown() != null) {
                 var causes = line.putArray("error");
                 for (Throwable cause = entry.getThrown(); cause != null; cause = cause.getCause()) {

@@ -174,14 +174,34 @@ public record NodeConfiguration(
     public record DynamoDb(int port, boolean unsigned) {}
 
     /**
-     * Format and level of the log.
+     * The log and the traces.
      *
      * @param json whether each line is a JSON object instead of text
      * @param level the lowest level that is written: {@code error}, {@code warning}, {@code info},
      *     {@code debug}
+     * @param collector the base URL of OTLP/HTTP
+     * @param sample the percentage of new traces that are recorded
      */
-    public record LogOptions(boolean json, String level) {
+    public record LogOptions(boolean json, String level, Optional<URI> collector, int sample) {
         public static final LogOptions DEFAULT = new LogOptions(false, "info");
+
+        LogOptions(boolean json, String level) {
+            this(json, level, Optional.empty(), 100);
+        }
+
+        static LogOptions read(ConfigurationReader reader) {
+            boolean hasCollector = reader.isSet(NodeOption.OTLP_ENDPOINT);
+            if (!hasCollector && reader.isSet(NodeOption.OTLP_SAMPLE)) {
+                reader.reject(NodeOption.OTLP_SAMPLE, "needs a collector", "set otlp-endpoint");
+            }
+            return new LogOptions(
+                    reader.word(NodeOption.LOG_FORMAT, List.of("text", "json")).equals("json"),
+                    reader.word(NodeOption.LOG_LEVEL, List.of("error", "warning", "info", "debug")),
+                    hasCollector
+                            ? reader.parsed(NodeOption.OTLP_ENDPOINT, EgressReader::endpoint)
+                            : Optional.empty(),
+                    reader.number(NodeOption.OTLP_SAMPLE, 0, 100));
+        }
     }
 
     public String bind() {

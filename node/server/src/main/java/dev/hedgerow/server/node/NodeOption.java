@@ -128,7 +128,7 @@ public enum NodeOption {
             "slow-query-ms",
             "1000",
             "0 to 3600000",
-            "The node logs queries that take at least so many milliseconds, without the values of their parameters."),
+            "The node logs queries that take at least so many milliseconds, without literals and parameters. 0 logs all."),
     WEBHOOK_HOSTS(
             "webhook-hosts",
             "none",
@@ -300,6 +300,16 @@ public enum NodeOption {
             "info",
             "error, warning, info or debug",
             "The lowest level in the log files. The console shows warnings and errors."),
+    OTLP_ENDPOINT(
+            "otlp-endpoint",
+            "none",
+            "a URL",
+            "The OpenTelemetry collector to which the node sends traces over OTLP/HTTP, such as http://localhost:4318."),
+    OTLP_SAMPLE(
+            "otlp-sample",
+            "100",
+            "0 to 100",
+            "The share of requests and operations that are traced, in percent. A request with a traceparent follows its caller."),
     CLUSTER_ADDRESS(
             "cluster-address",
             "127.0.0.1:7421",

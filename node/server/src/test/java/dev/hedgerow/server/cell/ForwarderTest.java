@@ -29,6 +29,7 @@ import dev.hedgerow.kernel.AdmissionControl;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
@@ -102,7 +103,7 @@ class ForwarderTest {
                         member(first),
                         member(exchange -> answer(200, served.incrementAndGet()).handle(exchange)));
         membership.beat(Optional.of(new Cell.Report(members, "", new Cell.Load(0, 0, 0, 0))));
-        return new Forwarder(membership.link(), client, new SimpleMeterRegistry());
+        return new Forwarder(membership.link(), client, new SimpleMeterRegistry(), Tracer.NONE);
     }
 
     private static <Q> HttpCall call(Endpoint<Q, ?> endpoint, Q request) {

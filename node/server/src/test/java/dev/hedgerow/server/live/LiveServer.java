@@ -12,6 +12,7 @@ import dev.hedgerow.http.HttpServer;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.http.Routes;
 import dev.hedgerow.kernel.Environment;
+import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.server.bolt.BoltEndpoint;
 import dev.hedgerow.server.cell.Gateway;
 import dev.hedgerow.server.mcp.McpRoute;
@@ -28,6 +29,7 @@ import dev.hedgerow.server.rest.RestContext;
 import dev.hedgerow.server.session.BrowserSessions;
 import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.server.status.StatusRoutes;
+import dev.hedgerow.server.trace.OtlpTracer;
 import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -81,7 +83,8 @@ final class LiveServer implements AutoCloseable {
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Environment environment = Environment.system();
+    private final Optional<OtlpTracer> tracer;
+    private final Environment environment;
     private final Path data;
     private final List<HttpRoute> routes;
     private final HttpServer httpServer;
@@ -221,27 +224,19 @@ final class LiveServer implements AutoCloseable {
     private LiveServer(Path folder, Limits limits, Quotas quotas, Mode mode) throws IOException {
         data = folder.resolve("data");
         NodeConfiguration flagged = read(mode.flags());
-        var configuration =
-                new NodeConfiguration(
-                        data,
-                        new NodeConfiguration.ListenAddress(
-                                "127.0.0.1", 0, Optional.empty(), mode.tls()),
-                        2,
-                        new NodeConfiguration.QuerySettings(
-                                30,
-                                Duration.ofSeconds(1),
-                                flagged.queries().csvFolders(),
-                                List.of(),
-                                ModelSettings.parse(mode.models()),
-                                URI.create("http://hub.invalid")),
-                        new NodeConfiguration.StoreSettings(
-                                Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
-                        quotas,
-                        NodeConfiguration.LogOptions.DEFAULT,
-                        mode.cluster(),
-                        flagged.cell(),
-                        flagged.egress(),
-                        flagged.access());
+        tracer =
+                flagged.logging()
+                        .collector()
+                        .map(url ->
+                                new OtlpTracer(
+                                        url,
+                                        flagged.logging().sample(),
+                                        "1",
+                                        Environment.system()));
+        environment =
+                Environment.system().withTracer(tracer.isEmpty() ? Tracer.NONE : tracer.get());
+        tracer.ifPresent(traces -> traces.measure(meters));
+        NodeConfiguration configuration = configuration(flagged, quotas, mode);
         var files = new NodeFiles(data, folder.resolve("home"));
         bodyMemory = limits.bodies().memoryMax();
         restContext = new RestContext(environment, quotas, limits.bodies().memoryMax());
@@ -297,6 +292,28 @@ final class LiveServer implements AutoCloseable {
             httpServer.close();
             throw e;
         }
+    }
+
+    private NodeConfiguration configuration(NodeConfiguration flagged, Quotas quotas, Mode mode) {
+        return new NodeConfiguration(
+                data,
+                new NodeConfiguration.ListenAddress("127.0.0.1", 0, Optional.empty(), mode.tls()),
+                2,
+                new NodeConfiguration.QuerySettings(
+                        30,
+                        flagged.queries().slow(),
+                        flagged.queries().csvFolders(),
+                        List.of(),
+                        ModelSettings.parse(mode.models()),
+                        URI.create("http://hub.invalid")),
+                new NodeConfiguration.StoreSettings(
+                        Optional.empty(), StoreOptions.Memory.DEFAULT.storage()),
+                quotas,
+                NodeConfiguration.LogOptions.DEFAULT,
+                mode.cluster(),
+                flagged.cell(),
+                flagged.egress(),
+                flagged.access());
     }
 
     private NodeConfiguration read(List<String> flags) throws IOException {
@@ -536,6 +553,7 @@ final class LiveServer implements AutoCloseable {
         tls.ifPresent(NodeTls::close);
         httpServer.close();
         node.close();
+        tracer.ifPresent(OtlpTracer::close);
     }
 
     /** The id of the newest operation of a kind. Background work can be anywhere in the list. */

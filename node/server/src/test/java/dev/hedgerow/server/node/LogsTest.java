@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,19 @@ class LogsTest {
         assertThat(json.get("message").asString()).isEqualTo("volume vo_1 is \"full\"\nof rows");
         assertThat(json.get("error")).hasSize(2);
         assertThat(json.get("at").get(0).asString()).contains("LogsTest");
+    }
+
+    @Test
+    void entriesOfAMapAreFieldsOfJson() {
+        var line = new LogRecord(Level.INFO, "query {0}");
+        line.setParameters(new Object[] {Map.of("rows", 1_234L, "graph", "a{0}")});
+
+        var json = new JsonMapper().readTree(new Logs.JsonLine().format(line));
+
+        assertThat(json.get("message").asString()).isEqualTo("query");
+        assertThat(json.get("rows").longValue()).isEqualTo(1_234);
+        assertThat(json.get("graph").asString()).isEqualTo("a{0}");
+        assertThat(new Logs.OneLine().format(line)).contains("rows=1234");
     }
 
     @Test

@@ -252,6 +252,11 @@ public final class TransactionRunner {
         if (transaction.writesNothing()) {
             return new Attempt.Done<>(new Outcome.Committed<>(value, transaction.stamp()));
         }
+        return environment.tracer().stage("commit", () -> propose(transaction, value));
+    }
+
+    private <T extends @Nullable Object> Attempt<T> propose(
+            TransactionAttempt transaction, T value) {
         var verdict = new CompletableFuture<Proposal.Verdict>();
         coordinator.submit(transaction.proposal(verdict::complete), transaction.deadline());
         // not interruptible: the outcome of a write that may have succeeded must be awaited
