@@ -301,6 +301,15 @@ def lines(response: httpx.Response) -> Iterator[bytes]:
         yield last
 
 
+def items(page: Any, name: str, stacklevel: int = 3) -> Any:
+    """The items of a page, with a warning if cells did not answer."""
+    silent = {*page.get("silentCells", ()), *(each["cell"] for each in page.get("offline", ()))}
+    if silent:
+        message = f"The list of {name} is incomplete: no answer from {sorted(silent)}"
+        warnings.warn(message, RuntimeWarning, stacklevel=stacklevel)
+    return page[name]
+
+
 def pages(
     transport: Transport, address: str, name: str, limit: int | None = None, **query: Any
 ) -> Iterator[Any]:
@@ -310,11 +319,7 @@ def pages(
     while left is None or left > 0:
         size = _PAGE if left is None else min(left, _PAGE)
         page = transport.json(Call("GET", address, {**query, "limit": size, "after": after}))
-        silent = {*page.get("silentCells", ()), *(each["cell"] for each in page.get("offline", ()))}
-        if silent:
-            message = f"The list of {name} is incomplete: no answer from {sorted(silent)}"
-            warnings.warn(message, RuntimeWarning, stacklevel=3)
-        yield from page[name]
+        yield from items(page, name, stacklevel=4)
         after = page.get("next")
         left = None if left is None else left - len(page[name])
         if after is None:

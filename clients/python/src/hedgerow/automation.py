@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from typing import Any, TypeVar
 
 from ._json import build
-from ._transport import Call, Transport, new_key, path
+from ._transport import Call, Transport, items, new_key, path
 from .operation import Operation, operation_of
 
 
@@ -137,7 +137,7 @@ class Webhooks:
 
     def list(self) -> tuple[Webhook, ...]:
         """All webhooks, ordered by name."""
-        found = self._transport.json(Call("GET", path("webhooks")))["webhooks"]
+        found = items(self._transport.json(Call("GET", path("webhooks"))), "webhooks")
         return tuple(_of(Webhook, self._transport, each) for each in found)
 
     def test(self, name: str) -> Operation:

@@ -285,9 +285,11 @@ class Client:
         state: Literal["in-flight", "ended"] | None = None,
         *,
         table: str | None = None,
+        instance: str | None = None,
+        volume: str | None = None,
         limit: int = 100,
     ) -> list[Operation]:
-        """The newest operations, newest first."""
+        """The newest operations, newest first: all, or those on one graph or other object."""
         found = pages(
             self._transport,
             path("operations"),
@@ -295,6 +297,8 @@ class Client:
             limit,
             graph=graph,
             table=table,
+            instance=instance,
+            volume=volume,
             state=state,
         )
         return [operation_of(self._transport, each) for each in found]

@@ -2759,6 +2759,8 @@ export interface Webhook {
 /** The webhooks of a tenant. */
 export interface Webhooks {
     webhooks: Webhook[];
+    /** Did not answer, so their webhooks are missing */
+    silentCells?: string[];
 }
 
 /** The result of a write: its commit and the changed rows. */

@@ -6,7 +6,7 @@ import { count } from "../base/format";
 import { refreshMs } from "../base/live";
 import { Button, Failure, Link } from "../base/parts";
 import { useAction } from "./data";
-import { DataTable } from "./table";
+import { DataTable, SilentCells } from "./table";
 
 export const useList = <T,>(path: string, enabled = true) =>
     useQuery({
@@ -56,16 +56,16 @@ export function Schedules({ graph }: { graph: string }) {
 
 export function Webhooks({ graph }: { graph: string }) {
     const caller = useCaller().data;
-    const all =
-        useList<{ webhooks: Webhook[] }>(
-            "/v1/webhooks",
-            caller?.right === "administer" && !caller.graphs && caller.branches === undefined,
-        )?.webhooks ?? [];
-    const webhooks = all.filter((each) => !graph || (each.graph ?? graph) === graph);
+    const found = useList<{ webhooks: Webhook[]; silentCells?: string[] }>(
+        "/v1/webhooks",
+        caller?.right === "administer" && !caller.graphs && caller.branches === undefined,
+    );
+    const webhooks = (found?.webhooks ?? []).filter((each) => !graph || (each.graph ?? graph) === graph);
     const { busy, error, run } = useAction();
     return (
         webhooks.length > 0 && (
             <div className="automation">
+                <SilentCells of={found?.silentCells}>Webhooks</SilentCells>
                 <DataTable
                     label="Webhooks"
                     head={["Webhook", "Receiver", "Events", "Graph", "Last delivery", ""]}

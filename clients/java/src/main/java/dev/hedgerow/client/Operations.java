@@ -49,16 +49,32 @@ public final class Operations {
             Optional<String> state,
             Optional<Integer> limit,
             Optional<String> after) {
+        return list(
+                new ListOperationsRequest(
+                        graph,
+                        Optional.empty(),
+                        state,
+                        new PageRequest(limit.orElse(PAGE), after)));
+    }
+
+    /** The same with any filter. */
+    public Operation.Page list(ListOperationsRequest request) {
         var found = new ArrayList<Operation>();
         var silent = new TreeSet<String>();
-        Optional<String> next = after;
-        int requested = limit.orElse(PAGE);
+        Optional<String> next = request.page().after();
+        int requested = request.page().limit();
         do {
             var rest = new PageRequest(requested - found.size(), next);
             Operation.Page page =
                     transport.call(
                             OperationEndpoints.LIST_OPERATIONS,
-                            new ListOperationsRequest(graph, Optional.empty(), state, rest));
+                            new ListOperationsRequest(
+                                    request.graph(),
+                                    request.table(),
+                                    request.instance(),
+                                    request.volume(),
+                                    request.state(),
+                                    rest));
             found.addAll(page.operations());
             page.silentCells().ifPresent(silent::addAll);
             next = page.next();

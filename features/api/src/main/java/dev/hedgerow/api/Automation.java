@@ -106,6 +106,10 @@ public final class Automation {
             Optional<String> secret,
             Optional<Operation> lastOperation) {}
 
-    /** The webhooks of a tenant. */
-    public record Webhooks(List<Webhook> webhooks) {}
+    /**
+     * The webhooks of a tenant.
+     *
+     * @param silentCells did not answer, so their webhooks are missing
+     */
+    public record Webhooks(List<Webhook> webhooks, Optional<List<String>> silentCells) {}
 }

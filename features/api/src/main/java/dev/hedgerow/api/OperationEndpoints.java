@@ -18,13 +18,25 @@ public interface OperationEndpoints {
      *
      * @param graph only operations on this graph
      * @param table the operations on this table, which are in no other list
+     * @param instance only operations on this instance of the provider
+     * @param volume only operations on this volume of the provider
      * @param state {@code in-flight} for operations that have not ended, or {@code ended}
      */
     record ListOperationsRequest(
             Optional<String> graph,
             Optional<String> table,
+            Optional<String> instance,
+            Optional<String> volume,
             @Constraint(oneOf = {"in-flight", "ended"}) Optional<String> state,
-            PageRequest page) {}
+            PageRequest page) {
+        public ListOperationsRequest(
+                Optional<String> graph,
+                Optional<String> table,
+                Optional<String> state,
+                PageRequest page) {
+            this(graph, table, Optional.empty(), Optional.empty(), state, page);
+        }
+    }
 
     /** Shows an operation with its steps. */
     Endpoint<OfOperation, Operation> SHOW_OPERATION =

@@ -91,7 +91,7 @@ final class AutomationRoutes {
     }
 
     private Automation.Webhooks webhooks(Call call) {
-        return new Automation.Webhooks(automation.webhooks(call.principal()));
+        return new Automation.Webhooks(automation.webhooks(call.principal()), Optional.empty());
     }
 
     private Automation.Webhook putWebhook(Call call, PutWebhookRequest request) {

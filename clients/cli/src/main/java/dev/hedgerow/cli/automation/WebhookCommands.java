@@ -12,6 +12,7 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,19 +35,7 @@ public final class WebhookCommands implements PlainCommand.Group {
                                 "list",
                                 AutomationEndpoints.LIST_WEBHOOKS,
                                 "List the webhooks and their last deliveries")
-                        .listing(
-                                Automation.Webhooks::webhooks,
-                                Table.with(
-                                        column("WEBHOOK", Automation.Webhook::name),
-                                        column("RECEIVER", Automation.Webhook::origin),
-                                        column("EVENTS", each -> String.join(", ", each.events())),
-                                        column("GRAPH", WebhookCommands::graph),
-                                        column(
-                                                "LAST OPERATION",
-                                                each ->
-                                                        OperationCommands.summary(
-                                                                each.lastOperation()))),
-                                "There are no webhooks."),
+                        .then(this::list),
                 PlainCommand.of(
                                 "test",
                                 AutomationEndpoints.TEST_WEBHOOK,
@@ -54,6 +43,21 @@ public final class WebhookCommands implements PlainCommand.Group {
                         .then(started -> OperationCommands.watch(session, started.id())),
                 PlainCommand.of("delete", AutomationEndpoints.DELETE_WEBHOOK, "Delete a webhook")
                         .saying(webhook -> "Deleted the webhook " + webhook.name()));
+    }
+
+    private int list(Automation.Webhooks found) {
+        session.warnOfSilent(found.silentCells());
+        Function<List<Automation.Webhook>, Table> table =
+                Table.with(
+                        column("WEBHOOK", Automation.Webhook::name),
+                        column("RECEIVER", Automation.Webhook::origin),
+                        column("EVENTS", each -> String.join(", ", each.events())),
+                        column("GRAPH", WebhookCommands::graph),
+                        column(
+                                "LAST OPERATION",
+                                each -> OperationCommands.summary(each.lastOperation())));
+        return session.answer(
+                found.webhooks(), all -> session.table(table.apply(all), "There are no webhooks."));
     }
 
     @Command(name = "set", description = "Create or replace a webhook, and print its new secret")

@@ -3,6 +3,7 @@ package dev.hedgerow.cli.command;
 import dev.hedgerow.api.Automation;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.Schema;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.JsonOutput;
@@ -54,6 +55,16 @@ public final class OperationCommands implements PlainCommand.Group {
     @Command(name = "list", description = "List operations, newest first")
     int list(
             @Option(names = "--graph", paramLabel = "GRAPH") Optional<String> graph,
+            @Option(
+                            names = "--instance",
+                            paramLabel = "ID",
+                            description = "Only operations on this instance of the provider")
+                    Optional<String> instance,
+            @Option(
+                            names = "--volume",
+                            paramLabel = "ID",
+                            description = "Only operations on this volume of the provider")
+                    Optional<String> volume,
             @Option(names = "--in-flight", description = "Only operations that have not ended")
                     boolean inFlight,
             @Option(
@@ -65,7 +76,14 @@ public final class OperationCommands implements PlainCommand.Group {
         Operation.Page page =
                 session.node()
                         .operations()
-                        .list(graph, state, Optional.of(limit), Optional.empty());
+                        .list(
+                                new OperationEndpoints.ListOperationsRequest(
+                                        graph,
+                                        Optional.empty(),
+                                        instance,
+                                        volume,
+                                        state,
+                                        PageRequest.first(limit)));
         session.warnOfSilent(page.silentCells());
         return session.answer(
                 page, p -> session.table(table(p.operations()), "There are no operations."));

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** REST routes for operations and their events, {@code /v1/operations} and {@code /v1/events}. */
 final class OperationRoutes {
@@ -70,14 +71,19 @@ final class OperationRoutes {
         Selection selection = selection(request.state());
         Optional<String> graph = request.graph();
         Optional<String> table = request.table();
-        if (graph.isPresent() && table.isPresent()) {
-            throw Call.invalid("Give 'graph' or 'table', not both");
+        if (Stream.of(graph, table, request.instance(), request.volume())
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            throw Call.invalid("Give only one of 'graph', 'table', 'instance' and 'volume'");
         }
         Optional<Target> target =
                 graph.map(name ->
                                 Target.shared(
                                         "graph", targets.graphs().id(principal, name).value()))
-                        .or(() -> table.map(name -> targets.tables().apply(principal, name)));
+                        .or(() -> table.map(name -> targets.tables().apply(principal, name)))
+                        .or(() -> request.instance().map(id -> Target.shared("instance", id)))
+                        .or(() -> request.volume().map(id -> Target.shared("volume", id)));
         return target.isEmpty()
                 ? operations.list(principal, selection, wanted)
                 : operations.history(principal, target.get(), selection, wanted);

@@ -74,14 +74,15 @@ final class Dispatcher {
         special.put(
                 StorageEndpoints.LIST_DELETED_GRAPHS,
                 visit -> lists.complete(visit, "graphs", "id"));
-        special.put(FleetEndpoints.LIST_INSTANCES, visit -> lists.partial(visit, "instances"));
-        special.put(FleetEndpoints.LIST_VOLUMES, visit -> lists.partial(visit, "volumes"));
+        special.put(
+                FleetEndpoints.LIST_INSTANCES, visit -> lists.partial(visit, "instances", "id"));
+        special.put(FleetEndpoints.LIST_VOLUMES, visit -> lists.partial(visit, "volumes", "id"));
         special.put(OperationEndpoints.LIST_OPERATIONS, lists::operations);
         special.put(
                 QueryEndpoints.LIST_QUERIES, visit -> lists.complete(visit, "queries", "since"));
         special.put(
                 AutomationEndpoints.LIST_WEBHOOKS,
-                visit -> lists.complete(visit, "webhooks", "name"));
+                visit -> lists.partial(visit, "webhooks", "name"));
         special.put(
                 SourceEndpoints.LIST_SOURCES,
                 visit -> ofGraph(visit, () -> lists.complete(visit, "sources", "graph")));

@@ -135,31 +135,28 @@ final class FleetLists {
 
     /** A list that is ordered by a field, and needs all cells. */
     Reply complete(Visit visit, String field, String key) {
-        int limit =
-                Set.of("queries", "webhooks").contains(field)
-                        ? Integer.MAX_VALUE
-                        : limit(visit.call());
         return Reply.ok(
                 merge(
                         requireAll(pages(visit, cells())).values(),
                         field,
                         key,
                         Comparator.naturalOrder(),
-                        limit));
+                        limit(visit, field)));
     }
 
-    /** A list that is ordered by id. */
-    Reply partial(Visit visit, String field) {
-        return partial(visit, pages(visit, cells()), field, Comparator.naturalOrder());
+    /** A list that is ordered by a field, and names the cells that are missing. */
+    Reply partial(Visit visit, String field, String key) {
+        return partial(visit, pages(visit, cells()), field, key, Comparator.naturalOrder());
     }
 
     private Reply partial(
             Visit visit,
             FanOut.Answers<Integer, JsonNode> pages,
             String field,
+            String key,
             Comparator<String> order) {
         Map<String, Object> page =
-                merge(pages.answers().values(), field, "id", order, limit(visit.call()));
+                merge(pages.answers().values(), field, key, order, limit(visit, field));
         if (!pages.failures().isEmpty()) {
             page.put("silentCells", pages.failures().keySet().stream().map(this::name).toList());
         }
@@ -205,6 +202,10 @@ final class FleetLists {
         if (call.given("table").isPresent()) {
             return visit.here();
         }
+        if (call.given("instance").isPresent() || call.given("volume").isPresent()) {
+            // it alone calls the provider, and the cell of a failed instance would not answer
+            return proxy.inCell(visit, Cell.CONTROL);
+        }
         boolean isInFlight = call.query("state").equals(Optional.of("in-flight"));
         Collection<Integer> cells =
                 call.query("graph")
@@ -222,7 +223,7 @@ final class FleetLists {
         if (isInFlight) {
             var _ = requireAll(pages);
         }
-        return partial(visit, pages, "operations", Comparator.reverseOrder());
+        return partial(visit, pages, "operations", "id", Comparator.reverseOrder());
     }
 
     Reply events(Visit visit) {
@@ -289,6 +290,12 @@ final class FleetLists {
                 visit.principal(),
                 visit.secret(),
                 hops);
+    }
+
+    private static int limit(Visit visit, String field) {
+        return Set.of("queries", "webhooks").contains(field)
+                ? Integer.MAX_VALUE
+                : limit(visit.call());
     }
 
     private static int limit(HttpCall call) {

@@ -11,6 +11,8 @@ import dev.hedgerow.api.ReleaseEndpoints.AcquireLockRequest;
 import dev.hedgerow.api.ReleaseEndpoints.ChangeReleaseRequest;
 import dev.hedgerow.api.ReleaseEndpoints.ReleaseLockRequest;
 import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
+import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
@@ -24,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The tools for durable operations and releases. */
+/** The tools for durable operations, releases and sources. */
 final class OperationTools {
     private static final Set<String> ENDED = Set.of("succeeded", "failed", "cancelled", "expired");
     private static final Duration BETWEEN_READS = Duration.ofMillis(200);
@@ -41,9 +43,14 @@ final class OperationTools {
 
     Map<String, ToolFunction> functions() {
         return Map.of(
-                "in_flight", OperationTools::inFlight,
-                "operation", this::operation,
-                "release", OperationTools::release);
+                "in_flight",
+                OperationTools::inFlight,
+                "operation",
+                this::operation,
+                "release",
+                OperationTools::release,
+                "source",
+                OperationTools::source);
     }
 
     static boolean hasEnded(Map<String, Object> operation) {
@@ -106,6 +113,29 @@ final class OperationTools {
             content.put("next_step", "Call operation with the action wait to follow it.");
         }
         return content;
+    }
+
+    private static ToolAnswer source(ToolCall call) {
+        boolean refreshes = call.optional("action").equals(Optional.of("refresh"));
+        Map<String, Object> source =
+                refreshes
+                        ? call.send(
+                                SourceEndpoints.CHANGE_SOURCE,
+                                new SourceEndpoints.ChangeSourceRequest(
+                                        call.graph(), new Source.ChangeSource("touch")))
+                        : call.send(SourceEndpoints.SHOW_SOURCE, new OfGraph(call.graph()));
+        var content =
+                ReadTools.fields(source, "graph", "mode", "state", "behind", "operation", "types");
+        if (source.get("failure") instanceof Map<?, ?> failure) {
+            // its rows can be many
+            content.put("failure", ReadTools.fields(failure, "at", "code", "detail"));
+        }
+        if (refreshes) {
+            content.put(
+                    "next_step",
+                    "The refresh runs in the background. Call source again until the state is fresh.");
+        }
+        return new Content(content);
     }
 
     private static ToolAnswer release(ToolCall call) {

@@ -26,7 +26,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -45,17 +44,7 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
     private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
 
     private static final TextMapGetter<String> PARENT =
-            new TextMapGetter<>() {
-                @Override
-                public Iterable<String> keys(String traceparent) {
-                    return List.of(TRACEPARENT);
-                }
-
-                @Override
-                public @Nullable String get(@Nullable String traceparent, String key) {
-                    return key.equals(TRACEPARENT) ? traceparent : null;
-                }
-            };
+            (traceparent, key) -> key.equals(TRACEPARENT) ? traceparent : null;
 
     private final SdkTracerProvider provider;
     private final io.opentelemetry.api.trace.Tracer tracer;

@@ -419,3 +419,22 @@ tools:
       held: {type: object, optional: true}
       lock_token: {type: string, optional: true}
       next_step: {is: next_step, optional: true}
+
+  - name: source
+    title: Check or refresh the source of a graph
+    description: |
+      Some graphs are kept equal to a database or to files. `status` says whether the graph is fresh, and if not, since when and why.
+      `refresh` asks for a new snapshot of a source whose mode is refresh; it needs the right to write to main.
+    effect: write
+    input:
+      graph: {is: graph}
+      action: {type: string, optional: true, enum: [status, refresh], default: status}
+    output:
+      graph: {type: string}
+      mode: {type: string}
+      state: {type: string, description: "fresh, stale, behind or paused"}
+      behind: {type: object, optional: true}
+      failure: {type: object, optional: true, description: "The last one, also if it is over"}
+      operation: {type: string, optional: true}
+      types: {type: array, items: {type: string}}
+      next_step: {is: next_step, optional: true}

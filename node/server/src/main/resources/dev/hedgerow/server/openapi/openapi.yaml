@@ -940,6 +940,8 @@ paths:
       parameters:
         - {name: graph, in: query, description: "Only operations on this graph", schema: {type: string}}
         - {name: table, in: query, description: "The operations on this table, which are in no other list", schema: {type: string}}
+        - {name: instance, in: query, description: "Only operations on this instance of the provider", schema: {type: string}}
+        - {name: volume, in: query, description: "Only operations on this volume of the provider", schema: {type: string}}
         - {name: state, in: query, description: "`in-flight` for operations that have not ended, or `ended`", schema: {type: string, enum: [in-flight, ended]}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -4579,6 +4581,7 @@ components:
       required: [webhooks]
       properties:
         webhooks: {type: array, items: {$ref: "#/components/schemas/Webhook"}}
+        silentCells: {type: array, items: {type: string}, description: "Did not answer, so their webhooks are missing"}
     WriteResult:
       description: "The result of a write: its commit and the changed rows."
       type: object

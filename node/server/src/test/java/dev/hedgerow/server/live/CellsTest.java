@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.DurableFiles;
+import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
+import dev.hedgerow.operations.Steps;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import dev.hedgerow.testsupport.Mutant;
 import java.io.BufferedReader;
@@ -18,11 +22,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -224,6 +230,66 @@ class CellsTest {
         assertThat(west.get("/v1/operations?state=in-flight&graph=other").status()).isEqualTo(200);
         fleet.start("east");
         assertThat(towns(west, "shop")).isEqualTo("shop");
+    }
+
+    @Test
+    void webhooksOfOtherCellsAreListedWhileOneIsSilent() {
+        fleet.create("other", "west");
+        for (Map<String, String> scope :
+                List.of(Map.<String, String>of(), Map.of("graph", "other"))) {
+            var body = new HashMap<String, Object>(scope);
+            body.putAll(
+                    Map.of("url", "http://127.0.0.1:1/", "events", List.of("operation.failed")));
+            FedGraph.ok(
+                    west.ask(west.token(), "PUT", "/v1/webhooks/hook" + (1 - scope.size()), body));
+        }
+        fleet.stop("east");
+
+        JsonNode list = FedGraph.ok(west.get("/v1/webhooks"));
+
+        assertThat(list.get("webhooks").valueStream().map(each -> each.get("name").asString()))
+                .containsExactly("hook0", "hook1");
+        assertThat(list.get("silentCells")).hasToString("[\"east\"]");
+    }
+
+    /** Like an operation of the provider. No worker knows it, so it stays in flight. */
+    private record OnMachine(String kind, Class<String> request) implements OperationType<String> {
+        @Override
+        public List<Target> targets(String name) {
+            return List.of(
+                    Target.exclusive("instance", "i-" + name),
+                    Target.shared("volume", "vol-" + name));
+        }
+
+        @Override
+        public void run(String name, Steps steps) {}
+    }
+
+    @Test
+    void operationsOfAnInstanceOrVolumeAreListedWhileACellIsSilent() {
+        fleet.create("shop", "west");
+        var operations = fleet.control().node().core().operations();
+        var type = new OnMachine("on-machine", String.class);
+        String first = operations.enqueue(type, "a", Origin.of("admin", "default")).value();
+        String second = operations.enqueue(type, "b", Origin.of("admin", "default")).value();
+        String limited =
+                west.post("/v1/tokens", Map.of("name", "app", "graphs", List.of("shop")))
+                        .text("token");
+        fleet.stop("east");
+        BiFunction<String, String, List<String>> ids =
+                (token, filter) ->
+                        FedGraph.ok(west.ask(token, "GET", "/v1/operations?" + filter, null))
+                                .get("operations")
+                                .valueStream()
+                                .map(each -> each.get("id").asString())
+                                .toList();
+
+        assertThat(ids.apply(west.token(), "instance=i-a&state=in-flight")).containsExactly(first);
+        assertThat(ids.apply(west.token(), "volume=vol-b")).containsExactly(second);
+        assertThat(ids.apply(west.token(), "volume=i-a")).isEmpty();
+        assertThat(ids.apply(limited, "volume=vol-b")).isEmpty();
+        assertThat(List.of("instance=i-a&volume=vol-a", "instance=", "volume=" + "v".repeat(300)))
+                .allMatch(filter -> west.get("/v1/operations?" + filter).status() == 400);
     }
 
     @Test

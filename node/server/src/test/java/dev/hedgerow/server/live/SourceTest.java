@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,6 +75,26 @@ class SourceTest {
         Files.move(server.files().resolve("files/orders"), server.files().resolve("files/_orders"));
         assertThat(graph.act("touch").failure()).contains("Order is in no file");
         assertThat(graph.act("migrate").await("fresh").get("types")).hasToString("[\"Item\"]");
+    }
+
+    @Test
+    void agentSeesTheStatusOfASourceAndRefreshesIt() {
+        FedGraph graph = items("agent");
+        graph.file("items.csv", "id,n\n1,11\n");
+        String reader =
+                server.post("/v1/tokens", Map.of("name", "looks", "right", "read")).text("token");
+        BiFunction<String, String, JsonNode> source =
+                (token, action) ->
+                        server.tool(token, "source", Map.of("graph", "agent", "action", action))
+                                .json()
+                                .path("result");
+
+        assertThat(source.apply(reader, "status").at("/structuredContent/state").asString(""))
+                .isEqualTo("fresh");
+        assertThat(source.apply(reader, "refresh").toString()).contains("forbidden");
+        assertThat(source.apply(server.token(), "refresh").path("isError").asBoolean(false))
+                .isFalse();
+        graph.awaitRows(ALL, "1|11");
     }
 
     @Test

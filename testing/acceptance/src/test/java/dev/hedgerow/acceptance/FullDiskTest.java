@@ -1,0 +1,87 @@
+package dev.hedgerow.acceptance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hedgerow.api.Query;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.packagednode.MemoryFileSystem;
+import dev.hedgerow.packagednode.NetworkNamespaces;
+import dev.hedgerow.packagednode.PackagedNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A single node on a file system without a free byte. */
+@Timeout(300)
+@LongTier
+class FullDiskTest {
+    private static final int NOTES = 4_000;
+
+    @TempDir Path folder;
+    private MemoryFileSystem disk;
+    private PackagedNode node;
+
+    @BeforeEach
+    void start() {
+        Optional<String> obstacle = NetworkNamespaces.obstacle();
+        assumeTrue(obstacle.isEmpty(), () -> "needs root on Linux: " + obstacle.orElse(""));
+        disk = MemoryFileSystem.mount(folder.resolve("data"));
+        node = AcceptanceFixture.node(folder);
+        node.start();
+        var _ = node.client(Duration.ZERO).graphs().create("notes");
+        run("CREATE FULLTEXT INDEX texts FOR (n:Note) ON EACH [n.text]");
+        // more than an index keeps in memory, and than the reserve could take as an SST file
+        run(
+                "UNWIND range(1, %d) AS i CREATE (:Note {text: reduce(s = 'note' + i, w IN range(1, 30) | s + ' ' + randomUUID())})"
+                        .formatted(NOTES));
+    }
+
+    @AfterEach
+    void stop() {
+        if (node != null) {
+            node.close();
+            disk.close();
+        }
+    }
+
+    private String run(String cypher) {
+        return node.client(Duration.ZERO).graph("notes").query(Query.of(cypher)).rows().toString();
+    }
+
+    @Test
+    void firstTextSearchIsAnswered() {
+        disk.fill();
+
+        assertThat(
+                        run(
+                                "CALL db.index.fulltext.queryNodes('texts', 'note17') YIELD node RETURN count(*)"))
+                .isEqualTo("[[1]]");
+    }
+
+    @Test
+    void nodeStartsAnswersReadsAndLosesNothing() {
+        for (int start = 0; start < 2; start++) {
+            node.kill();
+            if (start == 0) {
+                disk.fill();
+            }
+            node.start();
+
+            assertThat(run("MATCH (n:Note) RETURN count(*)")).isEqualTo("[[%d]]".formatted(NOTES));
+            assertThat(AcceptanceFixture.failure(() -> run("CREATE (:Note)")).code())
+                    .isEqualTo("disk_full");
+        }
+        disk.makeRoom();
+        run("CREATE (:Note)");
+        node.kill();
+        node.start();
+
+        assertThat(run("MATCH (n:Note) RETURN count(*)")).isEqualTo("[[%d]]".formatted(NOTES + 1));
+    }
+}
