@@ -174,6 +174,7 @@ public final class Main {
 
     private void runLocked() {
         var files = new NodeFiles(configuration.data(), home());
+        files.adjustBallast();
         // libraries write temporary files there, and a killed process cannot delete them
         System.setProperty("java.io.tmpdir", files.emptiedScratch().toString());
         Logs.begin(files.logs(), configuration.logging());

@@ -8,6 +8,7 @@ import dev.hedgerow.store.backup.StoreFolder;
 import dev.hedgerow.store.storage.RocksLibrary;
 import dev.hedgerow.store.storage.RocksStorage;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 
 /** Opens a store in a folder, or on another {@link Storage}. */
 public final class Stores {
@@ -34,9 +35,23 @@ public final class Stores {
 
     /** Opens the embedded store in a folder, with options. */
     public static Store open(Path folder, Environment environment, StoreOptions options) {
+        return open(folder, environment, options, () -> false);
+    }
+
+    /**
+     * The same for a program that must write a few rows before it can serve reads.
+     *
+     * @param isStarting while it holds, commits may use the space that a full disk has in reserve
+     */
+    public static Store open(
+            Path folder,
+            Environment environment,
+            StoreOptions options,
+            BooleanSupplier isStarting) {
         StoreFolder.requireNoReplica(folder);
         StoreFolder.check(folder);
         var storage = new RocksStorage(folder, options.memory().storage(), Durability.OWN_LOG);
+        storage.useReserveWhile(isStarting);
         try {
             StoreFolder.checkContent(folder, storage);
         } catch (RuntimeException | Error e) {

@@ -73,6 +73,7 @@ public final class Node implements AutoCloseable {
     private final Cells cells;
     private final CellHeartbeat cellHeartbeat;
     private final String id;
+    private volatile boolean hasStarted;
 
     private Node(NodeConfiguration configuration, String address, Environment environment) {
         cluster = ClusterStart.member(configuration, environment);
@@ -127,6 +128,7 @@ public final class Node implements AutoCloseable {
         cellHeartbeat = new CellHeartbeat(configuration, core, fleet, joined.id());
         cellHeartbeat.start(features.placement(), cellClient);
         store.endStartup();
+        hasStarted = true;
     }
 
     /** A restored copy of a member that its cluster has removed needs a new one. */
@@ -185,7 +187,8 @@ public final class Node implements AutoCloseable {
     private Store store(NodeConfiguration configuration, Environment environment) {
         StoreOptions options = options(configuration);
         if (cluster.isEmpty()) {
-            return Stores.open(configuration.data().resolve("store"), environment, options);
+            return Stores.open(
+                    configuration.data().resolve("store"), environment, options, () -> !hasStarted);
         }
         Store replica = cluster.get().open(options);
         ClusterStart.compareSettings(configuration, cluster.get());

@@ -45,6 +45,7 @@ public final class NodeFiles {
                     "logs",
                     "libraries",
                     "scratch",
+                    "ballast",
                     "token",
                     "token.new",
                     "node.json",
@@ -53,6 +54,8 @@ public final class NodeFiles {
                     "cluster");
 
     private static final System.Logger LOG = System.getLogger(NodeFiles.class.getName());
+
+    private static final int BALLAST_BYTES = 2 << 20;
 
     private final Path data;
     private final Path home;
@@ -236,6 +239,24 @@ public final class NodeFiles {
         DurableFiles.delete(scratch);
         var _ = PrivateFolders.make(scratch);
         return scratch;
+    }
+
+    /**
+     * Keeps a file whose deletion lets the node start on a disk without a free byte, like
+     * CockroachDB's ballast.
+     */
+    public void adjustBallast() {
+        Path ballast = data.resolve("ballast");
+        long free = data.toFile().getUsableSpace();
+        try {
+            if (free < BALLAST_BYTES) {
+                Files.deleteIfExists(ballast);
+            } else if (free > 4L * BALLAST_BYTES && ballast.toFile().length() < BALLAST_BYTES) {
+                Files.write(ballast, new byte[BALLAST_BYTES]);
+            }
+        } catch (IOException e) {
+            throw failed(e, ballast);
+        }
     }
 
     /**

@@ -252,8 +252,7 @@ public final class Indexes {
         }
         entry.backoff = clock.deadline(BACKOFF);
         for (Segment garbage :
-                entry.index.add(
-                        List.of(write(entry, documents, plan.get(), entry.files, account)))) {
+                entry.index.add(List.of(writeShared(entry, documents, plan.get(), account)))) {
             garbage.release();
             Optional.ofNullable(garbage.folder()).ifPresent(IndexFolders::delete);
         }
@@ -267,6 +266,20 @@ public final class Indexes {
         return entry.policy.hasWork(state.version(), state.shared())
                 ? Optional.of(isUrgent ? Jobs.Lane.URGENT : Jobs.Lane.IDLE)
                 : Optional.empty();
+    }
+
+    /** Reads continue on a full disk, so the segment then stays in the heap, within the budget. */
+    private Segment writeShared(
+            Entry entry, Documents documents, MergePolicy.Plan plan, ResourceAccount account) {
+        try {
+            return write(entry, documents, plan, entry.files, account);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.DISK_FULL) {
+                throw e;
+            }
+            LOG.log(Level.WARNING, "{0}. It stays in memory.", e.getMessage());
+            return write(entry, documents, plan, null, account);
+        }
     }
 
     private Segment write(

@@ -77,6 +77,7 @@ public final class RocksStorage implements Storage {
     private final Path folder;
     private final Path staged;
     private final FileStore files;
+    private volatile BooleanSupplier usesReserve = () -> false;
     private final NativeAccessGuard nativeAccessGuard = new NativeAccessGuard();
 
     /** A storage with a write-ahead log. */
@@ -123,6 +124,10 @@ public final class RocksStorage implements Storage {
             staged = folder.resolve("staged");
             RocksBulkIngest.delete(staged);
             WalTailCheck.verify(folder, Files.exists(folder.resolve(MARK)));
+            if (!hasReserve()) {
+                // recovery would write the whole log as an SST file, and preallocate the next log
+                options.setAvoidFlushDuringRecovery(true).setAllowFAllocate(false);
+            }
             rocks = RocksDB.open(options, folder.toString());
         } catch (RocksDBException e) {
             closeOptions(taken);
@@ -142,7 +147,8 @@ public final class RocksStorage implements Storage {
             return HedgerowException.causedBy(
                     e,
                     Failure.DISK_FULL,
-                    "The data in %s cannot be opened because the disk is full".formatted(folder));
+                    "The data in %s cannot be opened because the disk is full: free a few MB"
+                            .formatted(folder));
         }
         boolean locked = String.valueOf(e.getMessage()).contains("lock file");
         // permissions and limits of the process are no damage, but a missing file is
@@ -242,8 +248,17 @@ public final class RocksStorage implements Storage {
         }
     }
 
+    /** Lets small writes use the reserved space while the condition holds. */
+    public void useReserveWhile(BooleanSupplier condition) {
+        usesReserve = condition;
+    }
+
     @Override
     public boolean hasRoom() {
+        return usesReserve.getAsBoolean() || hasReserve();
+    }
+
+    private boolean hasReserve() {
         try {
             return files.getUsableSpace() >= ROOM_BYTES_MIN;
         } catch (IOException e) {
@@ -254,7 +269,7 @@ public final class RocksStorage implements Storage {
 
     /** Refuses writes that would use the space reserved for the log. */
     void checkRoom() {
-        if (!hasRoom()) {
+        if (!hasReserve()) {
             throw HedgerowException.of(Failure.DISK_FULL);
         }
     }
