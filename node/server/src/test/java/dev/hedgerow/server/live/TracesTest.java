@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.SlowQueryLog;
+import dev.hedgerow.server.trace.OtlpTracer;
 import io.opentelemetry.proto.trace.v1.Status;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -258,6 +261,19 @@ class TracesTest {
                 .noneMatch(span ->
                         TraceCollector.hex(span.getTraceId().toByteArray()).equals(unsampled));
         assertThat(line(unsampled)).containsEntry("outcome", "ok");
+    }
+
+    @Test
+    void sampleOfZeroRecordsOnlyTheTracesOfCallers() {
+        try (var tracer =
+                new OtlpTracer(URI.create(collector.url()), 0, "1", Environment.system())) {
+            for (Optional<String> parent :
+                    List.of(Optional.<String>empty(), Optional.of(parent(newTrace())))) {
+                try (var span = tracer.begin(Tracer.Kind.SERVER, "sampled", parent)) {
+                    assertThat(span.isRecorded()).isEqualTo(parent.isPresent());
+                }
+            }
+        }
     }
 
     @Test

@@ -166,6 +166,14 @@ class ConfigurationTest {
     }
 
     @Test
+    void collectorIsAUrlAndASampleNeedsOne() {
+        assertThatThrownBy(() -> read("--otlp-endpoint", "localhost:4318"))
+                .hasMessageContaining("http or https URL");
+        assertThatThrownBy(() -> read("--otlp-sample", "10"))
+                .hasMessageContaining("set otlp-endpoint");
+    }
+
+    @Test
     void boltIsAnonymousOnlyOnLoopbackAndOriginsHaveNoPath() {
         assertThat(
                         read("--bolt-anonymous", "--bolt-origins", "http://a:1,https://b")
