@@ -13,13 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * The processes of a fleet: the control cell, two cells on volumes, and one of three members. All
- * write a backup each minute. Not thread-safe.
+ * write an encrypted backup each minute. Not thread-safe.
  */
 final class PackagedFleet implements AutoCloseable {
     static final List<String> CELLS = List.of("control", "east", "west", "ring");
@@ -51,6 +52,7 @@ final class PackagedFleet implements AutoCloseable {
 
     void start() throws IOException {
         Files.createDirectories(folder.resolve("archive"));
+        Files.writeString(folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
         PackagedNode control = node("control", "--replace-after", "30s");
         control.start();
         control.keepPort();
@@ -98,6 +100,8 @@ final class PackagedFleet implements AutoCloseable {
                         "0",
                         "--backup-interval",
                         "1m",
+                        "--archive-key-file",
+                        folder.resolve("key").toString(),
                         "--archive-location",
                         folder.resolve("archive").toString(),
                         "--provider",

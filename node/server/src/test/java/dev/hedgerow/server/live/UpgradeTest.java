@@ -10,6 +10,7 @@ import dev.hedgerow.server.node.RestoredDataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +71,10 @@ class UpgradeTest {
     }
 
     private static LiveServer node(Path folder) throws IOException {
-        return LiveServer.withFlags(folder, List.of());
+        Path key =
+                Files.writeString(
+                        folder.resolve("key"), Base64.getEncoder().encodeToString(new byte[32]));
+        return LiveServer.withFlags(folder, List.of("--archive-key-file", key.toString()));
     }
 
     private static LiveServer.Answer ok(LiveServer.Answer answer) {
