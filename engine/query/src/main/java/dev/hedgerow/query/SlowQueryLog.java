@@ -193,7 +193,7 @@ public final class SlowQueryLog {
         private Map<String, Object> fields(String outcome, long nanos) {
             var fields = new LinkedHashMap<String, Object>();
             fields.put("outcome", outcome);
-            fields.put("ms", nanos / 1_000 / 1e3);
+            fields.put("ms", Math.round(nanos / 1e3) / 1e3);
             if (rows >= 0) {
                 fields.put("rows", rows);
             }

@@ -116,9 +116,8 @@ public final class Logs {
             line.put("time", entry.getInstant().toString());
             line.put("level", word(entry.getLevel()));
             line.put("logger", entry.getLoggerName());
-            if (entry.getParameters() instanceof Object[] given
-                    && given.length == 1
-                    && given[0] instanceof Map<?, ?> fields) {
+            Object[] given = entry.getParameters();
+            if (given != null && given.length == 1 && given[0] instanceof Map<?, ?> fields) {
                 line.put("message", entry.getMessage().replace(" {0}", ""));
                 fields.forEach((name, value) -> line.putPOJO(String.valueOf(name), value));
             } else {

@@ -43,12 +43,12 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
     private static final Duration BATCH_DELAY = Duration.ofMillis(250);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
 
+    private static final ThreadLocal<@Nullable OpenSpan> CURRENT = new ThreadLocal<>();
     private static final TextMapGetter<String> PARENT =
             (traceparent, key) -> key.equals(TRACEPARENT) ? traceparent : null;
 
     private final SdkTracerProvider provider;
     private final io.opentelemetry.api.trace.Tracer tracer;
-    private final ThreadLocal<@Nullable OpenSpan> current = new ThreadLocal<>();
     private final LongAdder ended = new LongAdder();
     private final LongAdder exported = new LongAdder();
 
@@ -93,7 +93,7 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
 
     @Override
     public Span begin(Kind kind, String name, Optional<String> traceparent) {
-        OpenSpan outer = current.get();
+        OpenSpan outer = CURRENT.get();
         Context local = outer == null ? Context.root() : outer.context();
         return open(
                 kind,
@@ -115,14 +115,14 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
         var span =
                 new OpenSpan(
                         tracer.spanBuilder(name).setSpanKind(role).setParent(parent).startSpan(),
-                        current.get());
-        current.set(span);
+                        CURRENT.get());
+        CURRENT.set(span);
         return span;
     }
 
     @Override
     public Span current() {
-        OpenSpan span = current.get();
+        OpenSpan span = CURRENT.get();
         return span == null ? Span.NONE : span;
     }
 
@@ -189,7 +189,7 @@ public final class OtlpTracer implements Tracer, AutoCloseable {
                 ended.increment();
             }
             span.end();
-            current.set(outer);
+            CURRENT.set(outer);
         }
     }
 
