@@ -287,7 +287,7 @@ class TracesTest {
                                         "http://127.0.0.1:" + silent.getLocalPort()))) {
             var _ = node.towns("towns");
             try (var _ = silent.accept()) {
-                assertThat(LiveFleet.towns(node, "towns")).isEqualTo("A B");
+                assertPromptAnswer(node);
                 for (int i = 0; i < 20_000; i++) {
                     node.environment()
                             .tracer()
@@ -295,15 +295,18 @@ class TracesTest {
                             .close();
                 }
 
-                // the exporter gives up on a batch after 10 s
-                assertThat(
-                                assertTimeoutPreemptively(
-                                        Duration.ofSeconds(9),
-                                        () -> LiveFleet.towns(node, "towns")))
-                        .isEqualTo("A B");
+                assertPromptAnswer(node);
                 assertThat(node.counter("hedgerow.spans.ended")).isGreaterThan(20_000);
                 assertThat(node.counter("hedgerow.spans.exported")).isZero();
             }
         }
+    }
+
+    /** The exporter gives up on a batch after 10 s. */
+    private static void assertPromptAnswer(LiveServer node) {
+        assertThat(
+                        assertTimeoutPreemptively(
+                                Duration.ofSeconds(9), () -> LiveFleet.towns(node, "towns")))
+                .isEqualTo("A B");
     }
 }
