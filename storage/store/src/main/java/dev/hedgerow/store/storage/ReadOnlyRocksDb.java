@@ -12,8 +12,14 @@ import org.rocksdb.WALRecoveryMode;
 /** A database that is read without changing its files. */
 public final class ReadOnlyRocksDb implements AutoCloseable {
     private final Path folder;
+
+    /** Without a limit of open files, RocksDB reads the index of every table at the start. */
     private final Options options =
-            new Options().setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
+            new Options()
+                    .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
+                    .setMaxOpenFiles(20)
+                    .setSkipStatsUpdateOnDbOpen(true);
+
     private final RocksDB rocks;
 
     public ReadOnlyRocksDb(Path folder) {
