@@ -50,7 +50,7 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
         assert copy.info().commit == shop.info().commit
         with pytest.raises(hedgerow.NotFoundError, match="earlier time"):
             client.restore_backup(shop.name, at="2999-01-01T00:00:00Z", name="future")
-        assert client.check_archive().problems == []
+        assert client.check_archive().problems == ()
     for move in (shop.plan_move, shop.move):
         with pytest.raises(hedgerow.HedgerowError, match="already"):
             move("control")

@@ -519,12 +519,12 @@ class ArchivedBackup:
 class ArchiveStatus:
     """What a server can read of the archives of its cell. The first of ``keys`` writes."""
 
-    keys: list[str]
-    needed_keys: list[str]
+    keys: tuple[str, ...]
+    needed_keys: tuple[str, ...]
     plaintext: bool
     checked: int
     skipped: int
-    problems: list[str]
+    problems: tuple[str, ...]
     location: str | None = None
 
 
