@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.hedgerow</groupId>
   <artifactId>hedgerow</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.1.0</version>
   <name>Hedgerow</name>
   <packaging>pom</packaging>
   <modules>
