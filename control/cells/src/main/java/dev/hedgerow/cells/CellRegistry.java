@@ -21,6 +21,7 @@ public final class CellRegistry {
     private static final String FORGOTTEN = "_";
 
     private static final int TIERS_MAX = 100;
+    private static final Duration MAINTENANCE_MAX = Duration.ofDays(30);
     private static final int SPACE_PARTS = 200;
 
     /** Without a heartbeat for so long, a cell is silent. */
@@ -203,6 +204,12 @@ public final class CellRegistry {
      */
     public Cell maintain(Transaction tx, String name, Duration time) {
         Cell cell = require(tx, name);
+        if (time.isNegative() || time.compareTo(MAINTENANCE_MAX) > 0) {
+            throw HedgerowException.of(
+                    Failure.INVALID_REQUEST,
+                    "The maintenance of the cell '%s' can last up to %d days: renew it later"
+                            .formatted(name, MAINTENANCE_MAX.toDays()));
+        }
         tx.put(
                 Rows.SPACE.key("maintenance", cell.number()),
                 Tuple.of(clock.millis() + time.toMillis()));

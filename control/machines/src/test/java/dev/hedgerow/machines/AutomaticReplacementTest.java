@@ -1,7 +1,9 @@
 package dev.hedgerow.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.cells.CellRegistry;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.Page;
@@ -178,7 +180,11 @@ class AutomaticReplacementTest {
 
     @Test
     void maintenanceSuspendsTheTriggerUntilItEnds() {
-        cloud.registry(tx -> cloud.control().registry().maintain(tx, "cell1", LONG));
+        CellRegistry cells = cloud.control().registry();
+        assertThatThrownBy(() ->
+                        cloud.registry(tx -> cells.maintain(tx, "cell1", Duration.ofDays(31))))
+                .hasMessageContaining("up to 30 days");
+        cloud.registry(tx -> cells.maintain(tx, "cell1", LONG));
         cloud.stop(cloud.instance(1), true);
         cloud.pass(SILENT, 2, 3, 4);
         assertThat(round(LONG)).isEmpty();

@@ -55,7 +55,7 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
         if (!used.isEmpty() && Collections.disjoint(used, archive.keys().ids())) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The archive is encrypted, and this node has none of its keys (%s): restart it with the right archive-key-file. If they are lost for good, delete %s"
+                    "The archive is encrypted, and this node has none of its keys (%s): restart it with the right archive-key-file. Only if no node has them any more, delete %s; a node without a key then writes plaintext"
                             .formatted(String.join(", ", used), markers.location));
         }
         return used;

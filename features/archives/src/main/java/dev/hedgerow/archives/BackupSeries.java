@@ -97,8 +97,13 @@ record BackupSeries(Egress.Archive archive, String directory) {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.NOT_FOUND,
-                                "The archive has no backup %.100s/%.100s; 'hedgerow backup list' shows those that exist"
-                                        .formatted(directory, backup.orElse("…"))));
+                                "The archive has no backup %.100s/%.100s; 'hedgerow backup list' shows those that exist%s"
+                                        .formatted(
+                                                directory,
+                                                backup.orElse("…"),
+                                                directory.startsWith("graphs/")
+                                                        ? ". A backup of the cell is restored whole, with 'hedgerow backup fetch'"
+                                                        : "")));
     }
 
     Manifest manifest(String backup) {
