@@ -60,13 +60,18 @@ final class Allocator {
         return new Explanation(eligible.stream().limit(SHOWN_MAX).toList());
     }
 
-    /** Fails with FORBIDDEN, or like {@link CellRegistry#tier}. */
+    /** Fails with INVALID_REQUEST. A tenant does not learn which tiers are reserved for others. */
     void requireOpen(Reader reader, String tenant, String tier) {
-        if (!cells.tier(reader, tier).isOpenTo(tenant)) {
+        List<String> open =
+                cells.tiers(reader).stream()
+                        .filter(each -> each.isOpenTo(tenant))
+                        .map(Tier::name)
+                        .toList();
+        if (!open.contains(tier)) {
             throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The tenant %s may not use the tier '%s': choose one of 'hedgerow fleet tier list', or ask the operator"
-                            .formatted(tenant, tier));
+                    Failure.INVALID_REQUEST,
+                    "There is no tier for the tenant %s with that name or cell; choose one of %s, or ask the operator"
+                            .formatted(tenant, open));
         }
     }
 

@@ -241,6 +241,7 @@ public final class Placements {
             takeQuota(tx, intent);
             // a deleted subgraph does not follow its parent
             if (row.parent().filter(parent -> !adopts(family(tx, parent), cell)).isPresent()) {
+                allocator.requireOpen(tx, intent.tenant(), cells.require(tx, cell).tier());
                 limitSlots(
                         tx,
                         allocator

@@ -179,9 +179,6 @@ public final class AutomaticReplacement {
     }
 
     private Optional<Blocked> limit(Reader reader, Cell cell) {
-        if (operations.inFlight(reader, ReplaceInstance.ALL)) {
-            return blocked(Rule.ONE_AT_A_TIME, "Another replacement runs; this one follows it");
-        }
         Instant since = context.store().time().minus(WINDOW);
         List<Integer> recent =
                 operations
@@ -206,11 +203,14 @@ public final class AutomaticReplacement {
                     Rule.CELL_LIMIT,
                     "The cell has had its automatic replacement of this hour, so its volume may be damaged: read its log, then run 'hedgerow fleet instance replace'");
         }
-        return recent.size() >= FLEET_MAX
-                ? blocked(
-                        Rule.FLEET_LIMIT,
-                        "The fleet has had its %d automatic replacements of this hour: run 'hedgerow fleet instance replace'"
-                                .formatted(FLEET_MAX))
+        if (recent.size() >= FLEET_MAX) {
+            return blocked(
+                    Rule.FLEET_LIMIT,
+                    "The fleet has had its %d automatic replacements of this hour: run 'hedgerow fleet instance replace'"
+                            .formatted(FLEET_MAX));
+        }
+        return operations.inFlight(reader, ReplaceInstance.ALL)
+                ? blocked(Rule.ONE_AT_A_TIME, "Another replacement runs; this one follows it")
                 : Optional.empty();
     }
 

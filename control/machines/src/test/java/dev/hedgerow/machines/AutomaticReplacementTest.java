@@ -154,7 +154,7 @@ class AutomaticReplacementTest {
         IntStream.rangeClosed(1, 4).forEach(cell -> cloud.stop(cloud.instance(cell), true));
         cloud.pass(SILENT);
         for (int replaced = 1; replaced <= 3; replaced++) {
-            assertThat(round(LONG)).endsWith(Rule.ONE_AT_A_TIME);
+            assertThat(round(LONG)).endsWith(replaced < 3 ? Rule.ONE_AT_A_TIME : Rule.FLEET_LIMIT);
             assertThat(started()).hasSize(replaced);
             end();
         }

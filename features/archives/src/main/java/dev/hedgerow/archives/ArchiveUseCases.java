@@ -47,7 +47,8 @@ final class ArchiveUseCases {
                         (principal, graph, branch) -> {
                             Actions.requireMain("backup", branch);
                             return new GraphBackup.Request(
-                                    archived(principal, "back up a graph", graph));
+                                    archived(principal, "back up a graph", graph),
+                                    Optional.empty());
                         });
     }
 
@@ -93,7 +94,7 @@ final class ArchiveUseCases {
                         "back up " + id,
                         core.operations(),
                         graphBackup,
-                        new GraphBackup.Request(id));
+                        new GraphBackup.Request(id, Optional.of(true)));
     }
 
     /** Starts a backup of this cell, outside of its schedule. */
@@ -107,7 +108,7 @@ final class ArchiveUseCases {
                         "back up the cell",
                         core.operations(),
                         cellBackup,
-                        new CellBackup.Request());
+                        new CellBackup.Request(Optional.of(true)));
     }
 
     /** The backups of all graphs that have had a name, or else those of this cell, newest first. */

@@ -9,7 +9,9 @@ import java.util.List;
 
 /**
  * Which backups stay: all for an hour, the last of each hour for a day, and then the last of each
- * day in UTC, like {@code restic forget}. Later backups have the commits of the others as history.
+ * day in UTC, like {@code restic forget}. Later backups have the commits of the others as history,
+ * but not what an erasure or a schema change has destroyed. So those made by hand, as before such a
+ * step, are not thinned.
  *
  * @param kept the age after which none stays
  */
@@ -37,7 +39,8 @@ record BackupRetention(Duration kept, Instant now) {
             boolean endsHour = hours.add(time.truncatedTo(ChronoUnit.HOURS));
             boolean endsDay = days.add(time.truncatedTo(ChronoUnit.DAYS));
             if (!isOlder(each, kept)
-                    && (endsDay
+                    && (BackupSeries.isManual(each)
+                            || endsDay
                             || (endsHour && !isOlder(each, Duration.ofDays(1)))
                             || !isOlder(each, Duration.ofHours(1)))) {
                 retained.add(each);

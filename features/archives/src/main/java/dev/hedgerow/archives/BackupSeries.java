@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,13 +21,16 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The backups of one name, as manifests and content-addressed chunks, like a repository of restic.
  * Each backup is complete, and uploads only the chunks that the archive lacks. Its id is {@code
- * OWNER/TIME}; only backups of one owner share chunks, and only one is written at a time.
+ * OWNER/TIME}, with {@code -manual} unless a schedule has made it; only backups of one owner share
+ * chunks, and only one is written at a time.
  */
 record BackupSeries(Egress.Archive archive, String directory) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
-    private static final Pattern ID = Pattern.compile("[\\w-]{1,64}/\\d{8}T\\d{6}\\.\\d{3}Z");
+    private static final Pattern ID =
+            Pattern.compile("[\\w-]{1,64}/\\d{8}T\\d{6}\\.\\d{3}Z(-manual)?");
+    private static final String MANUAL = "-manual";
     private static final String JSON = ".json";
     static final int FORMAT = 1;
 
@@ -69,15 +73,24 @@ record BackupSeries(Egress.Archive archive, String directory) {
      * @param backup an id, or its owner
      */
     ArchiveFiles chunks(String backup) {
-        return new ArchiveFiles(archive, directory + "/chunks/" + backup.split("/", -1)[0]);
+        return new ArchiveFiles(archive, directory + "/chunks/" + owner(backup));
     }
 
-    static String id(String owner, Instant at) {
-        return owner + "/" + TIME.format(at);
+    static String id(String owner, Instant at, boolean isManual) {
+        return owner + "/" + TIME.format(at) + (isManual ? MANUAL : "");
+    }
+
+    static boolean isManual(String backup) {
+        return backup.endsWith(MANUAL);
+    }
+
+    static String owner(String backup) {
+        return backup.split("/", -1)[0];
     }
 
     public static Instant time(String backup) {
-        return TIME.parse(backup.substring(backup.indexOf('/') + 1), Instant::from);
+        return TIME.parse(
+                backup.replace(MANUAL, "").substring(backup.indexOf('/') + 1), Instant::from);
     }
 
     /** The ids, newest first. */
@@ -129,11 +142,23 @@ record BackupSeries(Egress.Archive archive, String directory) {
                     "The backup %s/%s is from %s, and lacks later commits: choose an earlier time, or a later backup"
                             .formatted(directory, newest, time(newest)));
         }
-        return backup.or(() ->
-                        list().reversed().stream()
-                                .filter(each -> time(each).isAfter(time))
-                                .findFirst())
-                .orElse(newest);
+        if (backup.isPresent()) {
+            return newest;
+        }
+        Map<Boolean, List<String>> isLater =
+                list().stream()
+                        .collect(Collectors.partitioningBy(each -> time(each).isAfter(time)));
+        String after = isLater.getOrDefault(true, List.of(newest)).getLast();
+        isLater.getOrDefault(false, List.of()).stream()
+                .limit(1)
+                .filter(before -> !owner(before).equals(owner(after)))
+                .forEach(before -> {
+                    throw HedgerowException.of(
+                            Failure.WRONG_STATE,
+                            "Around %s, the name has passed from the graph %s to %s: name one of its later backups, which 'hedgerow backup list' shows under the name that it has now"
+                                    .formatted(time, owner(before), owner(after)));
+                });
+        return after;
     }
 
     void put(String backup, Manifest manifest) {
@@ -161,7 +186,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
     /** The ids of the keys of all backups, by the names of their chunks; empty for plaintext. */
     Set<Optional<String>> keys() {
         return list().stream()
-                .map(backup -> backup.substring(0, backup.indexOf('/')))
+                .map(BackupSeries::owner)
                 .distinct()
                 .flatMap(owner -> chunks(owner).names().stream())
                 .filter(name -> !name.startsWith("."))

@@ -47,14 +47,19 @@ final class BackupWriter {
      * @param progress receives the bytes so far
      * @throws HedgerowException as {@link ArchiveFiles#beginWrite}
      */
-    BackupWriter(BackupSeries series, String owner, Instant at, LongConsumer progress) {
+    BackupWriter(
+            BackupSeries series,
+            String owner,
+            Instant at,
+            boolean isManual,
+            LongConsumer progress) {
         ArchiveFiles.beginWrite(series.archive(), owner);
         this.series = series;
         this.at = at;
         this.progress = progress;
         keys = series.archive().keys();
         chunks = series.chunks(owner);
-        id = BackupSeries.id(owner, at);
+        id = BackupSeries.id(owner, at, isManual);
         earlier =
                 series.list().stream()
                         .filter(each -> each.startsWith(owner + "/") && !each.equals(id))

@@ -58,8 +58,10 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
      */
     private volatile Map<String, List<String>> remembered = Map.of();
 
-    /** The stored request. */
-    public record Request() {}
+    /** The stored request; {@code manual} is absent in that of the schedule. */
+    public record Request(Optional<Boolean> manual) {
+        static final Request SCHEDULED = new Request(Optional.empty());
+    }
 
     CellBackup(Core core, String owner) {
         this.owner = owner;
@@ -96,13 +98,13 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                     schedules.put(
                             KIND,
                             this,
-                            new Request(),
+                            Request.SCHEDULED,
                             new Schedule.Plan(
                                     archive.backupInterval().get(), Schedule.Overlap.SKIP, 1_000),
                             origin);
             if (last(core.store()).isEmpty()
-                    && !core.operations().inFlight(targets(new Request()).getFirst())) {
-                var _ = core.operations().enqueue(this, new Request(), origin);
+                    && !core.operations().inFlight(targets(Request.SCHEDULED).getFirst())) {
+                var _ = core.operations().enqueue(this, Request.SCHEDULED, origin);
             }
         } else if (archive.address().isPresent() && schedules.find(KIND).isPresent()) {
             schedules.remove(KIND);
@@ -127,19 +129,23 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
     @Override
     public void run(Request request, Steps steps) {
         BackupSeries.Written written =
-                steps.run("upload", BackupSeries.Written.class, () -> upload(steps));
+                steps.run("upload", BackupSeries.Written.class, () -> upload(request, steps));
         steps.commit(
                 "record",
                 tx -> GraphBackup.LAST.put(tx, CELL, BackupSeries.time(written.backup())));
         steps.output(written);
     }
 
-    private BackupSeries.Written upload(Steps steps) {
+    private BackupSeries.Written upload(Request request, Steps steps) {
         Store store = core.store();
         var series = BackupSeries.ofCell(archive, name(core));
         var writer =
                 new BackupWriter(
-                        series, owner, store.time(), bytes -> steps.progress().at(bytes, "bytes"));
+                        series,
+                        owner,
+                        store.time(),
+                        request.manual().orElse(false),
+                        bytes -> steps.progress().at(bytes, "bytes"));
         try {
             checkpoint(series, writer);
         } catch (IOException e) {

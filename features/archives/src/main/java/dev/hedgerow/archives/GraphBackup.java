@@ -35,8 +35,8 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
     static final JsonRecords<Instant> LAST =
             new JsonRecords<>(Archives.SPACE, "backup", Instant.class);
 
-    /** The stored request. */
-    public record Request(String graph) {}
+    /** The stored request; {@code manual} is absent in that of an action. */
+    public record Request(String graph, Optional<Boolean> manual) {}
 
     public static KeyRange keys(String graph) {
         return KeyRange.single(LAST.key(graph));
@@ -77,6 +77,7 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
                                 write(
                                         graph,
                                         core.store().time(),
+                                        request.manual().orElse(false),
                                         bytes -> steps.progress().at(bytes, "bytes")));
         steps.commit(
                 "record", tx -> LAST.put(tx, request.graph(), BackupSeries.time(written.backup())));
@@ -91,8 +92,9 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
     /**
      * @param progress receives the bytes so far
      */
-    public BackupSeries.Written write(Graph graph, Instant at, LongConsumer progress) {
-        var writer = new BackupWriter(series(graph), graph.id().value(), at, progress);
+    public BackupSeries.Written write(
+            Graph graph, Instant at, boolean isManual, LongConsumer progress) {
+        var writer = new BackupWriter(series(graph), graph.id().value(), at, isManual, progress);
         core.graphs().dump(graph, core.engine().parts().attachments(), line -> split(line, writer));
         return writer.finish(_ -> {});
     }

@@ -87,6 +87,7 @@ final class RetainedCopies {
                             backup.write(
                                     core.graphs().peek(core.graphs().lastEntry(new GraphId(graph))),
                                     row.since(),
+                                    true,
                                     _ -> {}));
             return true;
         } finally {

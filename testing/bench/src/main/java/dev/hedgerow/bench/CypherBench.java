@@ -43,6 +43,7 @@ final class CypherBench implements Benchmark {
     private static final long QUERY_NANOS = 2_000_000_000L;
     private static final int QUERY_RUNS = 2_000;
     private static final int ROUNDS = 5;
+    private static final int WARM_UP_ROUNDS = 20;
     private static final int PREPARED = 2_000;
     private static final long GRAPH_BYTES = 1L << 30;
     private static final String SCHEMA =
@@ -187,6 +188,10 @@ final class CypherBench implements Benchmark {
                                 limits,
                                 _ -> ++rows[0] > 0);
         LongConsumer same = i -> duckDb.query(query.sql(), i * 7919 % PEOPLE);
+        // the time of the process includes that of the JIT compiler, which needs seconds
+        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
+            var _ = processorMillis(ask);
+        }
         var ours = new ArrayList<Double>();
         var theirs = new ArrayList<Double>();
         for (int round = 0; round < ROUNDS; round++) {

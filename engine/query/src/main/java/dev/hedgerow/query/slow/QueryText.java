@@ -36,8 +36,9 @@ public final class QueryText {
             result.append(text, at, end);
             at = end;
         } else if (text.startsWith("//", at)) {
-            int end = text.indexOf('\n', at);
-            at = end < 0 ? text.length() : end;
+            while (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '\r') {
+                at++;
+            }
         } else if (text.startsWith("/*", at)) {
             int end = text.indexOf("*/", at + 2);
             at = end < 0 ? text.length() : end + 2;

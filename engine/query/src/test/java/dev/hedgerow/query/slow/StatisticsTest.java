@@ -35,4 +35,10 @@ final class StatisticsTest {
         assertThat(durations.quantile(0.99)).isBetween(990.0, 1000.0);
         assertThat(durations.total()).isEqualTo(500_500);
     }
+
+    @Test
+    void commentThatEndsWithACarriageReturnHidesNoQuote() {
+        assertThat(QueryText.withoutValues("RETURN 1 // c\r, 'x\nsecret' AS y"))
+                .isEqualTo("RETURN ? , ? AS y");
+    }
 }

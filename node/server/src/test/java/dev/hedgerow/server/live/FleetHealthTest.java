@@ -158,7 +158,7 @@ class FleetHealthTest {
                                                 "/v1/graphs",
                                                 Map.of("name", "g", "placement", wish))
                                         .body())
-                        .contains("may not use the tier 'gold'");
+                        .contains("no tier for the tenant acme", "[standard]");
             }
         }
 

@@ -99,6 +99,23 @@ final class FrequentBackupsTest {
     }
 
     @Test
+    void timeIsNotRestoredFromAGraphThatGotTheNameLater() throws IOException {
+        try (var server = new LiveServer(folder)) {
+            server.towns("shop");
+            server.towns("staging");
+            done(server, server.post(SHOP + "/backup", null));
+            Instant wanted = now(server);
+            ok(server.post(SHOP + "/rename", Map.of("name", "old")));
+            ok(server.post("/v1/graphs/staging/rename", Map.of("name", "shop")));
+            done(server, server.post(SHOP + "/backup", null));
+
+            assertThat(restore(server, "then", wanted).body()).contains("the name has passed");
+            assertThat(server.get("/v1/backups?graph=shop").json().findValuesAsString("id"))
+                    .allMatch(id -> id.endsWith("-manual"));
+        }
+    }
+
+    @Test
     @LongTier
     void thinnedBackupsOfThreeDaysRestoreAndReachEachCommit() throws IOException {
         try (var server = new LiveServer(folder)) {
@@ -108,11 +125,14 @@ final class FrequentBackupsTest {
             var commits = new ArrayList<String>();
             for (int i = 0; i < 3 * 72; i++) {
                 commits.add(create(server, "t" + i));
-                var _ = new GraphBackup(core).write(graph, first.plusSeconds(i * 1200L), _ -> {});
+                var _ =
+                        new GraphBackup(core)
+                                .write(graph, first.plusSeconds(i * 1200L), i == 1, _ -> {});
             }
             JsonNode kept = server.get("/v1/backups?graph=shop").json().get("backups");
-            // from 22:40 on, the ends of the 23 hours before, and the end of the first day
-            assertThat(kept).hasSize(4 + 23 + 1);
+            // from 22:40 on, the ends of the 23 hours before, the end of the first day, and the
+            // manual one
+            assertThat(kept).hasSize(4 + 23 + 1 + 1);
             for (JsonNode backup : kept) {
                 long number =
                         Duration.between(first, Instant.parse(backup.get("at").asString()))
