@@ -215,6 +215,11 @@ final class Program implements Access, Dbms.Catalog {
     }
 
     @Override
+    public void confirmCommit(dev.hedgerow.store.Transaction tx, Graph committed, String branch) {
+        // a program may do everything
+    }
+
+    @Override
     public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
         requireOpen();
     }

@@ -7,6 +7,7 @@ import dev.hedgerow.core.AuditLog;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Sessions;
 import dev.hedgerow.core.Users;
 import dev.hedgerow.core.Users.User;
 import dev.hedgerow.kernel.Failure;
@@ -221,7 +222,7 @@ final class Accounts {
                 .put(
                         tx,
                         secret,
-                        user.id(),
+                        isAgent ? Sessions.agentsOf(user.id()) : user.id(),
                         new AccessToken(
                                 tokens.newId(),
                                 isAgent ? purpose.client() : "",

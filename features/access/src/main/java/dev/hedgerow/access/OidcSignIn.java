@@ -9,6 +9,7 @@ import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
@@ -46,6 +47,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.time.Instant;
 import java.util.Collections;
@@ -112,6 +114,15 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
     private boolean verify(AccessTokens.Jwt given) {
         try {
             SignedJWT jwt = SignedJWT.parse(given.text().length() > JWT_MAX ? "" : given.text());
+            // Nimbus skips foreign characters, and each spelling would get a session
+            String signature = Base64URL.encode(jwt.getSignature().decode()).toString();
+            if (!given.text()
+                    .equals(
+                            new String(jwt.getSigningInput(), StandardCharsets.UTF_8)
+                                    + "."
+                                    + signature)) {
+                throw invalid("its signature is not in base64url");
+            }
             String issuer = Objects.toString(jwt.getJWTClaimsSet().getIssuer(), "");
             Providers.Provider provider =
                     core.store()

@@ -2,6 +2,7 @@ package dev.hedgerow.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.SecurityContext;
@@ -28,6 +29,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The identity providers of the tenants, with their keys. An issuer belongs to one tenant. */
@@ -39,6 +41,7 @@ final class Providers {
     /** JWTs with invented key ids cause at most two requests in this time. */
     private static final Duration KEYS_PAUSE = Duration.ofSeconds(5);
 
+    private static final int WAITING_MAX = 8;
     private static final int CACHED_MAX = 1_000;
     private static final int TEXT_MAX = 500;
 
@@ -137,15 +140,31 @@ final class Providers {
                 provider.keys(),
                 url -> {
                     try {
-                        return JWKSourceBuilder.create(url.toURL(), client)
-                                .refreshAheadCache(false)
-                                .cache(KEYS_VALID.toMillis(), KEYS_WAIT.toMillis())
-                                .rateLimited(KEYS_PAUSE.toMillis())
-                                .build();
+                        return limited(
+                                JWKSourceBuilder.create(url.toURL(), client)
+                                        .refreshAheadCache(false)
+                                        .cache(KEYS_VALID.toMillis(), KEYS_WAIT.toMillis())
+                                        .rateLimited(KEYS_PAUSE.toMillis())
+                                        .build());
                     } catch (MalformedURLException e) {
                         throw ProviderClient.unavailable(provider.issuer(), e);
                     }
                 });
+    }
+
+    /** A provider that hangs must not hold the verifications of other tenants. */
+    private static JWKSource<SecurityContext> limited(JWKSource<SecurityContext> source) {
+        var waiting = new Semaphore(WAITING_MAX);
+        return (selector, context) -> {
+            if (!waiting.tryAcquire()) {
+                throw new KeySourceException("Too many sign-ins wait for its keys");
+            }
+            try {
+                return source.get(selector, context);
+            } finally {
+                waiting.release();
+            }
+        };
     }
 
     private SignIn.Provider set(Call call, UserEndpoints.SetOidcRequest request) {

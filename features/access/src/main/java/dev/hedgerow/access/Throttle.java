@@ -2,11 +2,11 @@ package dev.hedgerow.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -20,25 +20,34 @@ final class Throttle {
     private static final int KEYS_MAX = 100_000;
     private static final Duration FORGOTTEN = Duration.ofHours(1);
 
-    private final Clock clock;
+    private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Cache<String, State> states =
+            Caffeine.newBuilder().maximumSize(KEYS_MAX).executor(Runnable::run).build();
+
+    private final Cache<String, Boolean> known =
             Caffeine.newBuilder().maximumSize(KEYS_MAX).executor(Runnable::run).build();
 
     private record State(int failures, Instant next) {}
 
     private record Limit(String key, int free, Duration longest) {}
 
-    Throttle(Clock clock) {
+    Throttle(InstantSource clock) {
         this.clock = clock;
     }
 
-    /** Strangers can only slow a user down, and the clients behind one proxy each other. */
-    private static List<Limit> limits(String user, String address) {
-        return List.of(
-                new Limit(address + " " + user, 5, Duration.ofMinutes(15)),
-                new Limit(" " + user, 20, Duration.ofSeconds(30)),
-                new Limit(address, 20, Duration.ofSeconds(2)));
+    /**
+     * Who has signed in from an address before is held back only by guesses for that user from
+     * there. Otherwise a stranger could take each attempt that the other limits leave.
+     */
+    private List<Limit> limits(String user, String address) {
+        var own = new Limit(address + " " + user, 5, Duration.ofMinutes(15));
+        return known.getIfPresent(own.key()) != null
+                ? List.of(own)
+                : List.of(
+                        own,
+                        new Limit(" " + user, 20, Duration.ofSeconds(30)),
+                        new Limit(address, 20, Duration.ofSeconds(2)));
     }
 
     /**
@@ -81,9 +90,12 @@ final class Throttle {
 
     /** One right password does not excuse the guesses of its address for other users. */
     void succeeded(String user, String address) {
-        states.invalidateAll(List.of(address + " " + user, " " + user));
-        states.asMap()
-                .computeIfPresent(
-                        address, (_, old) -> new State(old.failures() - 1, clock.instant()));
+        states.invalidate(address + " " + user);
+        if (known.asMap().put(address + " " + user, true) == null) {
+            states.invalidate(" " + user);
+            states.asMap()
+                    .computeIfPresent(
+                            address, (_, old) -> new State(old.failures() - 1, clock.instant()));
+        }
     }
 }

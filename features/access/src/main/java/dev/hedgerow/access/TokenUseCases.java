@@ -102,11 +102,11 @@ final class TokenUseCases {
                         key,
                         "create token " + requested,
                         tx -> {
-                            if (owner.isPresent()) {
-                                // the user can have been disabled since
-                                tokens.requireValid(tx, principal);
-                            } else if (Users.isTaken(
-                                    tx, principal.tenant(), Principal.person(token.name()))) {
+                            if (owner.isEmpty()
+                                    && Users.isTaken(
+                                            tx,
+                                            principal.tenant(),
+                                            Principal.person(token.name()))) {
                                 throw HedgerowException.of(
                                         Failure.ALREADY_EXISTS,
                                         "The name '%s' is that of a user: choose another one for the token"

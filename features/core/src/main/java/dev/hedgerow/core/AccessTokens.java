@@ -40,7 +40,6 @@ public final class AccessTokens {
     private static final String SECRET = "hg_";
     private static final String ID = "to_";
     private static final int BYTES = 32;
-    private static final int REVOKED_AT_ONCE = 1_000;
 
     private static final int OWNED_MAX = 100;
 
@@ -137,26 +136,6 @@ public final class AccessTokens {
         });
     }
 
-    /**
-     * Revokes the tokens, sessions, passwords and access keys of all tenants. The node does not
-     * serve yet.
-     */
-    public static void revokeAll(Store store) {
-        for (String kind : List.of("access", "token", "session", "owned", "password", "key")) {
-            KeyRange rows = KeyRange.prefix(SERVICE, Tuple.of(kind));
-            int deleted;
-            do {
-                deleted =
-                        store.transact(tx -> {
-                            List<Reader.Entry> page =
-                                    tx.scan(rows, REVOKED_AT_ONCE, Reader.Direction.ASCENDING);
-                            page.forEach(row -> tx.delete(row.key()));
-                            return page.size();
-                        });
-            } while (deleted == REVOKED_AT_ONCE);
-        }
-    }
-
     /** Whether there is any valid token. */
     public boolean exist() {
         try (var snapshot = store.snapshot()) {
@@ -187,7 +166,7 @@ public final class AccessTokens {
         if (principal.kind() == Principal.Kind.AGENT) {
             throw onlyForMcp();
         }
-        AccessTokens.checkUnlimited(principal);
+        Permissions.checkUnlimited(principal);
         return principal;
     }
 
@@ -338,32 +317,68 @@ public final class AccessTokens {
     }
 
     /**
-     * For work that commits long after its request was authenticated.
+     * For streams and transactions, which last long after their request was authenticated.
      *
      * @throws HedgerowException UNAUTHENTICATED if the caller's token was revoked or has expired
      *     since; FORBIDDEN if the caller has lost a grant
      */
     public void requireValid(Reader now, Principal principal) {
-        Function<Key, Optional<Tuple>> read =
-                areHere() ? key -> now.get(key).map(Reader.Entry::tuple) : rows::get;
-        AccessToken token =
+        var read = reading(now);
+        requireGrants(
+                principal,
                 read.apply(key(principal))
                         .map(AccessToken::decode)
                         .filter(each -> !hasExpired(each))
-                        .orElseThrow(() ->
-                                expired(
-                                        "The access token %s was revoked or has expired; ask for another one"
-                                                .formatted(principal.credential().id()),
-                                        principal.kind() == Principal.Kind.PERSON));
-        if (token.owner().isPresent()) {
-            List<Grant> present = grants(read, token);
-            if (!present.equals(principal.grants())
-                    && !Set.copyOf(present).containsAll(principal.grants())) {
-                throw HedgerowException.of(
-                        Failure.FORBIDDEN,
-                        "The policy has changed a grant of %s since this work began; try it again"
-                                .formatted(principal.actor()));
-            }
+                        .map(token -> grants(read, token)));
+    }
+
+    /**
+     * The same for the transaction that ends a request, which may outlast a JWT. The session of an
+     * expired one is deleted, so then its user counts.
+     */
+    public void requireNotRevoked(Reader now, Principal principal) {
+        if (principal.kind() == Principal.Kind.NODE) {
+            return;
+        }
+        var read = reading(now);
+        String tenant = principal.tenant();
+        String name = Principal.person(principal.actor());
+        requireGrants(
+                principal,
+                read.apply(key(principal))
+                        .map(row -> grants(read, AccessToken.decode(row)))
+                        .or(() ->
+                                read.apply(Users.key(tenant, name))
+                                        .map(Users::decode)
+                                        .filter(user ->
+                                                principal.kind() != Principal.Kind.DELEGATE
+                                                        && principal
+                                                                .credential()
+                                                                .user()
+                                                                .equals(Optional.of(user.id()))
+                                                        && user.issuer().isPresent()
+                                                        && !user.isDisabled())
+                                        .flatMap(_ -> grantsOf(read, tenant, name))));
+    }
+
+    private Function<Key, Optional<Tuple>> reading(Reader now) {
+        return areHere() ? key -> now.get(key).map(Reader.Entry::tuple) : rows::get;
+    }
+
+    private static void requireGrants(Principal principal, Optional<List<Grant>> ofCredential) {
+        List<Grant> present =
+                ofCredential.orElseThrow(() ->
+                        expired(
+                                "The access token %s was revoked or has expired; ask for another one"
+                                        .formatted(principal.credential().id()),
+                                principal.kind() == Principal.Kind.PERSON));
+        if (principal.credential().user().isPresent()
+                && !present.equals(principal.grants())
+                && !Set.copyOf(present).containsAll(principal.grants())) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The policy has changed a grant of %s since this work began; try it again"
+                            .formatted(principal.actor()));
         }
     }
 
@@ -384,6 +399,7 @@ public final class AccessTokens {
     /** Ends all sessions and tokens of a user. */
     public void endAll(Transaction tx, String tenant, String user) {
         sessions.endOf(tx, tenant, user, 0);
+        sessions.endOf(tx, tenant, Sessions.agentsOf(user), 0);
         owned(tx, tenant, user).forEach(each -> remove(tx, each));
     }
 
@@ -480,21 +496,5 @@ public final class AccessTokens {
 
     private static Key byId(String tenant, String id) {
         return SERVICE.key("token", tenant, id);
-    }
-
-    /** Refuses a caller who can do nothing but run stored queries. */
-    public static void checkUnlimited(Principal principal) {
-        if (Authorizer.has(principal, Privilege.RUN)
-                && !Authorizer.has(principal, Privilege.READ)) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
-                            .formatted(principal.actor()),
-                    Map.of(
-                            "actor",
-                            principal.actor(),
-                            "needs",
-                            "a token that is not limited to queries"));
-        }
     }
 }

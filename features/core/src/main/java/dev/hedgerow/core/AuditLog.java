@@ -147,7 +147,7 @@ public final class AuditLog {
                                         event.object(),
                                         event.outcome().name(),
                                         event.result())
-                                .map(text -> text.substring(0, Math.min(text.length(), TEXT_MAX)))
+                                .map(AuditLog::shortened)
                                 .toList());
         tx.putVersionstamped(
                 SERVICE,
@@ -157,18 +157,25 @@ public final class AuditLog {
     }
 
     /**
-     * Counts a frequent event until the next {@link #flush}. Beyond a limit, callers and graphs are
-     * not told apart.
+     * Counts a frequent event until the next {@link #flush}. Beyond a limit, graphs are not told
+     * apart, and beyond twice that, callers: so one caller cannot hide the others, nor itself.
      */
     public void count(Subject subject, String action, String graph, Outcome outcome) {
-        var event = new Event(subject, action, graph, "", outcome, "");
+        var event = new Event(subject, shortened(action), shortened(graph), "", outcome, "");
         if (counted.size() >= COUNTED_MAX && !counted.containsKey(event)) {
+            event = new Event(subject, "others", "", "", outcome, "");
+        }
+        if (counted.size() >= 2 * COUNTED_MAX && !counted.containsKey(event)) {
             event = new Event(Subject.unknown(subject.tenant(), ""), "others", "", "", outcome, "");
         }
         counted.merge(event, 1L, Long::sum);
         if (outcome == Outcome.REFUSED) {
             refusals.increment();
         }
+    }
+
+    static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), TEXT_MAX));
     }
 
     void countRead(Principal principal, String graph) {

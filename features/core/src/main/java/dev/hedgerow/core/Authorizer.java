@@ -10,11 +10,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
-import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -37,6 +35,7 @@ public final class Authorizer {
     private final Graphs graphs;
     private final GraphSizes sizes;
     private final AuditLog audit;
+    private final AccessTokens tokens;
 
     /**
      * @param elsewhere the names of graphs in other cells, as far as this one knows them
@@ -46,12 +45,14 @@ public final class Authorizer {
             Graphs graphs,
             GraphSizes sizes,
             AuditLog audit,
+            AccessTokens tokens,
             Function<GraphId, Optional<String>> elsewhere) {
         this.elsewhere = elsewhere;
         this.store = store;
         this.sizes = sizes;
         this.graphs = graphs;
         this.audit = audit;
+        this.tokens = tokens;
     }
 
     public AuditLog audit() {
@@ -174,7 +175,10 @@ public final class Authorizer {
     }
 
     public void checkCreate(Principal principal, String what, String name) {
-        require(principal, creating(name), new Refusal(Privilege.CREATE, what, name, ""));
+        require(
+                principal,
+                creating(name),
+                new Refusal(Privilege.CREATE, what, AuditLog.shortened(name), ""));
     }
 
     /** A name decides which rules hold for a graph, so a user must administer it. */
@@ -374,14 +378,15 @@ public final class Authorizer {
     }
 
     /**
-     * A graph for a change of what the readers of a branch see, without a commit.
+     * A graph for a change of a branch that is no commit, such as that of its release.
      *
      * @throws HedgerowException as {@link #branch}; FORBIDDEN for a protected branch without the
      *     right to administer
      */
-    public Graph publish(Principal principal, String what, String nameOrId, String branch) {
-        Graph graph = branch(principal, Privilege.RELEASE, what, nameOrId, branch);
-        if (isProtected(graph, branch)) {
+    public Graph publish(
+            Principal principal, Privilege needed, String what, String nameOrId, String branch) {
+        Graph graph = branch(principal, needed, what, nameOrId, branch);
+        if (graph.findBranch(branch).filter(found -> found.rules().isProtected()).isPresent()) {
             checkBranch(
                     principal,
                     Privilege.ADMINISTER,
@@ -396,18 +401,29 @@ public final class Authorizer {
     public Graph change(
             Principal principal, Privilege needed, String what, String nameOrId, String branch) {
         Graph graph = branch(principal, needed, what, nameOrId, branch);
-        if (!mayCommit(principal, graph, branch)) {
+        checkProtection(principal, what, graph.entry(), graph.findBranch(branch));
+        return graph;
+    }
+
+    void checkProtection(
+            Principal principal, String what, CatalogEntry graph, Optional<Branch> branch) {
+        if (branch.isPresent() && !mayCommit(principal, graph, branch.get())) {
+            String name = branch.get().name();
             throw refuse(
                     principal,
                     what,
-                    graph.entry().name(),
+                    graph.name(),
                     HedgerowException.of(
                             Failure.FORBIDDEN,
                             "The branch %s of %s is protected: %s on another branch, and open a review of it"
-                                    .formatted(branch, graph.entry().name(), what),
-                            Map.of("actor", principal.actor(), "branch", branch)));
+                                    .formatted(name, graph.name(), what),
+                            Map.of("actor", principal.actor(), "branch", name)));
         }
-        return graph;
+    }
+
+    /** For the commits of a request that {@link #commit} has allowed. */
+    public CommitGuard guard(Principal principal, Graph graph, String branch) {
+        return new CommitGuard(this, tokens, principal, graph, branch);
     }
 
     /**
@@ -416,35 +432,15 @@ public final class Authorizer {
      */
     public static boolean mayCommit(Principal principal, Graph graph, String branch) {
         return graph.findBranch(branch)
-                .filter(found -> found.rules().isProtected())
-                .map(found ->
-                        allows(principal, Privilege.ADMINISTER, graph.entry(), found)
-                                && (found.rules().approvals() == 0
-                                        || principal.kind() == Principal.Kind.NODE))
+                .map(found -> mayCommit(principal, graph.entry(), found))
                 .orElse(true);
     }
 
-    /**
-     * For the transaction of a merge or revert, after its changes: it may change the schema only if
-     * the caller may.
-     */
-    public Consumer<Transaction> schemaGuard(Principal principal, Graph graph, String branch) {
-        Optional<Branch> before =
-                graph.findBranch(branch)
-                        .filter(found ->
-                                !allows(principal, Privilege.SCHEMA, graph.entry(), found));
-        return tx ->
-                before.ifPresent(found -> {
-                    if (graph.findBranch(tx, branch).orElseThrow().schemaVersion()
-                            != found.schemaVersion()) {
-                        checkBranch(
-                                principal,
-                                Privilege.SCHEMA,
-                                "change the schema by a merge or revert",
-                                graph.entry(),
-                                branch);
-                    }
-                });
+    private static boolean mayCommit(Principal principal, CatalogEntry graph, Branch branch) {
+        return !branch.rules().isProtected()
+                || (allows(principal, Privilege.ADMINISTER, graph, branch)
+                        && (branch.rules().approvals() == 0
+                                || principal.kind() == Principal.Kind.NODE));
     }
 
     /**
@@ -483,9 +479,5 @@ public final class Authorizer {
                         .orElse("");
         return HedgerowException.of(
                 Failure.GRAPH_NOT_FOUND, "There is no graph '%s'%s".formatted(nameOrId, meant));
-    }
-
-    private static boolean isProtected(Graph graph, String branch) {
-        return graph.findBranch(branch).filter(found -> found.rules().isProtected()).isPresent();
     }
 }

@@ -349,7 +349,7 @@ public final class BranchUseCases {
 
         var request =
                 request(principal, revert)
-                        .inCommit(authorizer.schemaGuard(principal, open, revert.branch()));
+                        .inCommit(authorizer.guard(principal, open, revert.branch()).ofMerge());
         var reverted =
                 RequestOperation.runIfLarge(
                         engine.operations(),

@@ -56,10 +56,12 @@ public final class Core {
         Environment environment = engine.environment();
         var sizes = GraphSizes.of(engine, quotas.tenantBytes());
         var audit = new AuditLog(store, auditsReads);
-        authorizer = new Authorizer(store, engine.graphs(), sizes, audit, this::registered);
-        once = new IdempotentExecutor(store, environment);
         accessTokens =
                 new AccessTokens(store, engine.cells().link(), registryGrace, audit, environment);
+        authorizer =
+                new Authorizer(
+                        store, engine.graphs(), sizes, audit, accessTokens, this::registered);
+        once = new IdempotentExecutor(store, accessTokens, environment);
         signIns = new SignIns(engine.cells().link(), accessTokens);
         locator = new GraphLocator(engine, authorizer, once);
         staleness = new Staleness(store);

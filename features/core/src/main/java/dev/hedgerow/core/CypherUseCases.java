@@ -98,11 +98,14 @@ public final class CypherUseCases {
                                     .map(text -> new IdempotencyKey(text, clock.instant())));
                 };
         QueryAnswer answer =
-                queries.run(
-                        open,
-                        engine.past(open, address),
-                        bound(principal, open, address, request),
-                        access);
+                authorizer
+                        .guard(principal, open, address.toString())
+                        .around(() ->
+                                queries.run(
+                                        open,
+                                        engine.past(open, address),
+                                        bound(principal, open, address, request),
+                                        access));
         answer.command()
                 .ifPresent(command -> {
                     if (!request.isOwn()) {

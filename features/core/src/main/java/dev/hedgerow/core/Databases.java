@@ -294,6 +294,11 @@ final class Databases {
         }
 
         @Override
+        public void confirmCommit(dev.hedgerow.store.Transaction tx, Graph graph, String branch) {
+            authorizer.guard(principal, graph, branch).check(tx);
+        }
+
+        @Override
         public void checkSchemaChange(GraphId graph, String branch, boolean addsRule) {
             Graph open =
                     authorizer.change(

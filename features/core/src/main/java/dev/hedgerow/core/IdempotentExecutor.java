@@ -24,16 +24,19 @@ public final class IdempotentExecutor {
     private static final Subspace SERVICE = new Subspace(20, "service");
 
     private final Store store;
+    private final AccessTokens tokens;
     private final Environment environment;
     private final Optional<GraphId> graph;
 
-    public IdempotentExecutor(Store store, Environment environment) {
-        this(store, environment, Optional.empty());
+    IdempotentExecutor(Store store, AccessTokens tokens, Environment environment) {
+        this(store, tokens, environment, Optional.empty());
     }
 
-    private IdempotentExecutor(Store store, Environment environment, Optional<GraphId> graph) {
+    private IdempotentExecutor(
+            Store store, AccessTokens tokens, Environment environment, Optional<GraphId> graph) {
         this.graph = graph;
         this.store = store;
+        this.tokens = tokens;
         this.environment = environment;
     }
 
@@ -42,7 +45,8 @@ public final class IdempotentExecutor {
      *
      * @param act identifies the action and its arguments
      * @param work returns the result as text
-     * @throws HedgerowException TOKEN_REUSED if the key was used for another action
+     * @throws HedgerowException TOKEN_REUSED if the key was used for another action; those of
+     *     {@link AccessTokens#requireNotRevoked}
      */
     public IdempotentResult execute(
             Principal principal,
@@ -53,6 +57,8 @@ public final class IdempotentExecutor {
                 store.transact(
                         options(principal, key),
                         tx -> {
+                            // the body of a request can have been held back
+                            tokens.requireNotRevoked(tx, principal);
                             String result = work.apply(tx);
                             tx.setIdempotentResult(receipt(act, result));
                             return result;
@@ -67,7 +73,7 @@ public final class IdempotentExecutor {
 
     /** For actions on one graph. Their keys move with it, and its seal rejects them. */
     public IdempotentExecutor of(GraphId id) {
-        return new IdempotentExecutor(store, environment, Optional.of(id));
+        return new IdempotentExecutor(store, tokens, environment, Optional.of(id));
     }
 
     /** The result of the first request with the key. */

@@ -39,6 +39,7 @@ public final class OperationUseCases {
     private final IdempotentExecutor idempotentExecutor;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
+    private final ApplySchemaToGraphs applySchemaToGraphs;
 
     /** The kinds that affect all branches of a graph. */
     private final Set<String> ofAllBranches =
@@ -47,6 +48,7 @@ public final class OperationUseCases {
     OperationUseCases(Engine engine, Authorizer authorizer, IdempotentExecutor idempotentExecutor) {
         this.applySchema = engine.applySchema();
         this.changeRule = engine.changeRule();
+        this.applySchemaToGraphs = new ApplySchemaToGraphs(engine.store(), engine.graphs());
         this.operations = engine.operations();
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
@@ -180,7 +182,9 @@ public final class OperationUseCases {
             Principal principal, OperationId id, Optional<String> key) {
 
         authorizer.checkChanges(principal, RETRY);
-        checkStart(principal, RETRY, require(principal, id));
+        Operation failed = require(principal, id);
+        checkStart(principal, RETRY, failed);
+        String graph = graphs(failed).stream().findFirst().flatMap(authorizer::name).orElse("");
         var origin = principal.origin();
         String made =
                 idempotentExecutor
@@ -188,7 +192,19 @@ public final class OperationUseCases {
                                 principal,
                                 key,
                                 "retry " + id,
-                                tx -> operations.retry(tx, id, origin).value())
+                                tx -> {
+                                    String again = operations.retry(tx, id, origin).value();
+                                    authorizer
+                                            .audit()
+                                            .record(
+                                                    tx,
+                                                    principal,
+                                                    "retry " + failed.kind(),
+                                                    graph,
+                                                    id.value(),
+                                                    again);
+                                    return again;
+                                })
                         .text();
         return seen(principal, require(principal, new OperationId(made)));
     }
@@ -209,37 +225,45 @@ public final class OperationUseCases {
                         .flatMap(each -> RequestOperation.branchOf(each).stream())
                         .findFirst();
         if (rule.isPresent()) {
-            var _ =
-                    authorizer.change(
-                            principal,
-                            Privilege.SCHEMA,
-                            action,
-                            rule.get().graph(),
-                            rule.get().branch());
-        } else if (schema.filter(ApplySchema.Request::allowDataLoss).isPresent()) {
-            var _ = authorizer.whole(principal, action, schema.orElseThrow().graph());
+            checkBranch(
+                    principal, Privilege.SCHEMA, action, rule.get().graph(), rule.get().branch());
         } else if (schema.isPresent()) {
+            if (schema.get().allowDataLoss()) {
+                var _ = authorizer.whole(principal, action, schema.get().graph());
+            }
+            checkBranch(
+                    principal,
+                    Privilege.SCHEMA,
+                    action,
+                    schema.get().graph(),
+                    schema.get().branch());
+        } else if (branch.isPresent() && operation.kind().equals("promote")) {
             var _ =
-                    authorizer.change(
+                    authorizer.publish(
                             principal,
-                            Privilege.SCHEMA,
+                            Privilege.RELEASE,
                             action,
-                            schema.get().graph(),
-                            schema.get().branch());
+                            branch.get().getKey(),
+                            branch.get().getValue());
         } else if (branch.isPresent()) {
-            String graph = branch.get().getKey();
-            var _ =
-                    operation.kind().equals("promote")
-                            ? authorizer.publish(principal, action, graph, branch.get().getValue())
-                            : authorizer.change(
-                                    principal,
-                                    Privilege.WRITE,
-                                    action,
-                                    graph,
-                                    branch.get().getValue());
+            checkBranch(
+                    principal,
+                    Privilege.WRITE,
+                    action,
+                    branch.get().getKey(),
+                    branch.get().getValue());
         } else {
             checkKind(principal, action, operation);
         }
+    }
+
+    /** A cancellation commits nothing, so approvals do not keep an administrator from it. */
+    private void checkBranch(
+            Principal principal, Privilege needed, String action, String graph, String branch) {
+        var _ =
+                action.equals(CANCEL)
+                        ? authorizer.publish(principal, needed, action, graph, branch)
+                        : authorizer.change(principal, needed, action, graph, branch);
     }
 
     private void checkKind(Principal principal, String action, Operation operation) {
@@ -252,14 +276,12 @@ public final class OperationUseCases {
                             action,
                             authorizer.lastEntry(id),
                             Branch.MAIN));
-        } else if (List.of(ApplySchemaToGraphs.KIND, RequestOperation.FORK)
-                .contains(operation.kind())) {
-            authorizer.checkTenant(
-                    principal,
-                    operation.kind().equals(RequestOperation.FORK)
-                            ? Privilege.CREATE
-                            : Privilege.SCHEMA,
-                    action);
+        } else if (operation.kind().equals(RequestOperation.FORK)) {
+            authorizer.checkTenant(principal, Privilege.CREATE, action);
+        } else if (Operations.request(operation, applySchemaToGraphs)
+                .filter(request -> !request.administers())
+                .isPresent()) {
+            authorizer.checkTenant(principal, Privilege.SCHEMA, action);
         } else if (ofAllBranches.contains(operation.kind())
                 && !graphs.isEmpty()
                 && !Authorizer.allowsInTenant(principal, Privilege.ADMINISTER)) {

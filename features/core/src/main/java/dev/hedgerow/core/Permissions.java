@@ -1,7 +1,10 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -82,5 +85,21 @@ public final class Permissions {
     static boolean readsAll(Principal principal) {
         return Authorizer.allows(
                 principal, grant -> grant.has(Privilege.READ) && grant.hasAllGraphs());
+    }
+
+    /** Refuses a caller who can do nothing but run stored queries. */
+    public static void checkUnlimited(Principal principal) {
+        if (Authorizer.has(principal, Privilege.RUN)
+                && !Authorizer.has(principal, Privilege.READ)) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The token of %s can only run its stored queries, over REST or MCP; 'hedgerow token self' names them"
+                            .formatted(principal.actor()),
+                    Map.of(
+                            "actor",
+                            principal.actor(),
+                            "needs",
+                            "a token that is not limited to queries"));
+        }
     }
 }

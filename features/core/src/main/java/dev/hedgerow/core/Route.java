@@ -76,6 +76,14 @@ public record Route(
         return new Route(endpoint, handler, right, false);
     }
 
+    /** Whether it needs more than the right to read. Cypher needs that only for its commit. */
+    public boolean changes() {
+        return endpoint.effect() != Endpoint.Effect.READ
+                && right.filter(each ->
+                                each.level() != Privilege.READ && each.level() != Privilege.RUN)
+                        .isPresent();
+    }
+
     public boolean admitsLimitedTokens() {
         return right.filter(each -> each.level() == Privilege.RUN || each.exemptsPersons())
                 .isPresent();

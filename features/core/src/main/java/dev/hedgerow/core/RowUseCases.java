@@ -94,8 +94,11 @@ public final class RowUseCases {
      */
     public WriteResult mutate(Principal principal, String graph, Mutation mutation) {
         Graph open = authorizer.commit(principal, "write rows", graph, mutation.branch());
-        return RowViews.written(
-                open, mutation.branch(), write(principal, open, mutation).orThrow());
+        WriteOutcome outcome =
+                authorizer
+                        .guard(principal, open, mutation.branch())
+                        .around(() -> write(principal, open, mutation));
+        return RowViews.written(open, mutation.branch(), outcome.orThrow());
     }
 
     private WriteOutcome write(Principal principal, Graph graph, Mutation mutation) {
@@ -167,6 +170,9 @@ public final class RowUseCases {
     /** Loads inputs as one atomic commit. */
     public WriteResult load(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
+        CommitGuard guard = authorizer.guard(principal, open, load.branch());
+        Function<LoadRequest, WriteOutcome> write =
+                request -> guard.around(() -> open.load(request));
         WriteOutcome.Committed committed =
                 RequestOperation.run(
                         engine.operations(),
@@ -174,7 +180,7 @@ public final class RowUseCases {
                         "load",
                         open,
                         load.branch(),
-                        run -> charged(principal, load, run::progress, open::load).orThrow());
+                        run -> charged(principal, load, run::progress, write).orThrow());
         return RowViews.written(open, load.branch(), committed);
     }
 
@@ -313,7 +319,12 @@ public final class RowUseCases {
                         message.orElse("Unify duplicates with " + into),
                         principal.actor(),
                         idempotency(principal, key));
-        return RowViews.written(open, from, engine.unify(principal.account(), open, into, request));
+        return RowViews.written(
+                open,
+                from,
+                authorizer
+                        .guard(principal, open, from)
+                        .around(() -> engine.unify(principal.account(), open, into, request)));
     }
 
     /** The commits before the given one that changed a node, newest first. */

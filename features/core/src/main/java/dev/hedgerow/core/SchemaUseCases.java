@@ -303,10 +303,20 @@ public final class SchemaUseCases {
                                 principal,
                                 key,
                                 "apply schema to %s\n%s".formatted(pattern, text),
-                                tx ->
-                                        engine.operations()
-                                                .enqueue(tx, applySchemaToGraphs, request, origin)
-                                                .value())
+                                tx -> {
+                                    String id =
+                                            engine.operations()
+                                                    .enqueue(
+                                                            tx,
+                                                            applySchemaToGraphs,
+                                                            request,
+                                                            origin)
+                                                    .value();
+                                    authorizer
+                                            .audit()
+                                            .record(tx, principal, CHANGE_MANY, "", pattern, id);
+                                    return id;
+                                })
                         .text());
     }
 

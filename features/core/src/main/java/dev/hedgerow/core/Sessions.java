@@ -14,6 +14,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,6 +23,7 @@ import java.util.Optional;
  */
 public final class Sessions {
     private static final Subspace SERVICE = new Subspace(20, "service");
+    private static final int REVOKED_AT_ONCE = 1_000;
     private static final Duration SESSION_MAX = Duration.ofDays(7);
 
     /** Sessions of one token or user. A further one ends the oldest. */
@@ -110,6 +112,11 @@ public final class Sessions {
                 Tuple.of(hash, session.expires().orElseThrow().toEpochMilli()));
     }
 
+    /** The parent of the sessions of a user's agents, which must not displace the user's own. */
+    public static String agentsOf(String user) {
+        return user + "/agents";
+    }
+
     /** Ends the expired sessions of a token or user, and the oldest ones beyond a number. */
     public void endOf(Transaction tx, String tenant, String parent, int keep) {
         int kept = 0;
@@ -146,5 +153,25 @@ public final class Sessions {
             session.ifPresent(_ -> TokenCache.revoke(tx, AccessTokens.key(secret)));
             return session.isPresent();
         });
+    }
+
+    /**
+     * Revokes the tokens, sessions, passwords and access keys of all tenants. The node does not
+     * serve yet.
+     */
+    public static void revokeAll(Store store) {
+        for (String kind : List.of("access", "token", "session", "owned", "password", "key")) {
+            KeyRange rows = KeyRange.prefix(SERVICE, Tuple.of(kind));
+            int deleted;
+            do {
+                deleted =
+                        store.transact(tx -> {
+                            List<Reader.Entry> page =
+                                    tx.scan(rows, REVOKED_AT_ONCE, Reader.Direction.ASCENDING);
+                            page.forEach(row -> tx.delete(row.key()));
+                            return page.size();
+                        });
+            } while (deleted == REVOKED_AT_ONCE);
+        }
     }
 }

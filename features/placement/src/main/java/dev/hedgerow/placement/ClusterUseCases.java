@@ -13,7 +13,6 @@ import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
-import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
@@ -369,9 +368,9 @@ final class ClusterUseCases {
                                 "This fleet has no provider of volumes: start the nodes of its control cell with --provider"));
         Inventory known = provided.inventory();
         var origin = principal.origin();
-        var once = new IdempotentExecutor(store(), core.environment());
         return new OperationId(
-                once.execute(
+                core.once()
+                        .execute(
                                 principal,
                                 key,
                                 change.toString(),

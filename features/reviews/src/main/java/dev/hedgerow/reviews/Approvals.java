@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The approvals of reviews. Each is bound to the commit and the decisions that its user has seen.
+ * The approvals of reviews. Each is bound to the commit, the merge base and the decisions that its
+ * user has seen.
  */
 record Approvals(Core core) {
     private static final int PER_REVIEW_MAX = 100;
@@ -57,8 +58,9 @@ record Approvals(Core core) {
                     "%s has resolved a conflict with a new value, and so is an author: ask someone else to approve"
                             .formatted(user));
         }
-        MergeRules.requireSeen(principal, review, decisions, seen.ifDecisions());
-        String digest = ReviewStore.digest(decisions);
+        MergeRules.requireSeen(principal, graph, review, decisions, seen.ifDecisions());
+        String digest =
+                seen.ifDecisions().orElseGet(() -> ReviewStore.digest(graph, review, decisions));
         ReviewNotes.putApprovals(
                 tx,
                 graph.id(),
@@ -137,10 +139,19 @@ record Approvals(Core core) {
             Graph graph,
             Review review,
             CommitTimestamp commit,
-            String decisions,
+            Map<String, Decision> decisions,
             String reason) {
         int needed = needed(tx, graph, review);
-        int given = needed == 0 ? 0 : valid(tx, graph, review, commit, decisions).size();
+        int given =
+                needed == 0
+                        ? 0
+                        : valid(
+                                        tx,
+                                        graph,
+                                        review,
+                                        commit,
+                                        ReviewStore.digest(graph, review, decisions))
+                                .size();
         if (given >= needed) {
             return;
         }

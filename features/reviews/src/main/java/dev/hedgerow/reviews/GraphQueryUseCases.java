@@ -275,14 +275,15 @@ final class GraphQueryUseCases {
             String message,
             Optional<String> key) {
         var clock = core.environment().clock();
-        return graph.write(
+        var request =
                 new WriteRequest(
                         branch,
                         rows,
                         Optional.empty(),
                         message,
                         principal.actor(),
-                        principal.own(key).map(text -> new IdempotencyKey(text, clock.instant()))));
+                        principal.own(key).map(text -> new IdempotencyKey(text, clock.instant())));
+        return authorizer.guard(principal, graph, branch).around(() -> graph.write(request));
     }
 
     /** The second version of a comparison. */

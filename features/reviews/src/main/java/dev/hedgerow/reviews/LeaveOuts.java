@@ -161,6 +161,7 @@ final class LeaveOuts {
                 Map.of("review", id, "from", review.from(), "into", review.into());
         Consumer<Transaction> inCommit =
                 tx -> {
+                    core.accessTokens().requireNotRevoked(tx, principal);
                     var _ = requireChangeable(tx, principal, graph, id);
                     ReviewNotes.putLeftOut(
                             tx, graph.id(), id, head, left, digest(principal, request));

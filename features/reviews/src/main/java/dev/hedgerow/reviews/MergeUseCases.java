@@ -182,7 +182,7 @@ final class MergeUseCases {
                                 merge.message(),
                                 principal.actor(),
                                 idempotency(principal, merge.key()))
-                        .inCommit(authorizer.schemaGuard(principal, open, merge.into()));
+                        .inCommit(authorizer.guard(principal, open, merge.into()).ofMerge());
         Optional<Review> review = reviews.findOpen(open, merge.from(), merge.into());
         if (review.isEmpty()) {
             Optional<CommitTimestamp> head =
@@ -268,14 +268,15 @@ final class MergeUseCases {
         }
         var _ = ReviewUseCases.requireOpen(review);
         CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
-        MergeRules.requireSeen(principal, review, decisions, requested.ifDecisions());
+        MergeRules.requireSeen(principal, open, review, decisions, requested.ifDecisions());
         Consumer<Effect> rules =
                 effect -> MergeRules.require(principal, open, review, seen, effect);
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
-        String digest = ReviewStore.digest(decisions);
+
         Consumer<Transaction> guard =
                 authorizer
-                        .schemaGuard(principal, open, review.into())
+                        .guard(principal, open, review.into())
+                        .ofReview()
                         .andThen(tx ->
                                 new Approvals(core)
                                         .require(
@@ -284,7 +285,7 @@ final class MergeUseCases {
                                                 open,
                                                 review,
                                                 seen,
-                                                digest,
+                                                decisions,
                                                 gate.reason()));
         return ConflictViews.written(
                 open,

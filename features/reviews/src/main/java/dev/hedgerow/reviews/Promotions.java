@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
@@ -7,11 +8,13 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
 import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
@@ -36,6 +39,7 @@ import java.util.Set;
 public final class Promotions implements OperationType<Promotions.Request> {
     public static final String KIND = "promote";
 
+    static final String CHANGE = "change a release";
     private static final Duration PREPARATION = Duration.ofMinutes(10);
 
     private final Core core;
@@ -48,8 +52,57 @@ public final class Promotions implements OperationType<Promotions.Request> {
         this.checks = checks;
     }
 
-    /** The stored request, with the id of the graph. */
-    public record Request(String graph, String branch) {}
+    /**
+     * The stored request, with the id of the graph.
+     *
+     * @param requester unless that was an administrator of the branch
+     */
+    public record Request(String graph, String branch, Optional<Requester> requester) {}
+
+    /**
+     * Somebody whose right can end while a task waits, for as long as they arrange.
+     *
+     * @param user empty for a token without an owner
+     */
+    public record Requester(Optional<String> user) {}
+
+    /** Authorizes a task or a schedule. */
+    Request request(Principal principal, String graph, String branch) {
+        Graph open = core.authorizer().publish(principal, Privilege.RELEASE, CHANGE, graph, branch);
+        Branch found = open.branch(branch);
+        Optional<String> user =
+                principal.credential().user().map(_ -> Principal.person(principal.actor()));
+        return new Request(
+                open.id().value(),
+                found.name(),
+                Optional.of(new Requester(user))
+                        .filter(_ ->
+                                !Authorizer.allows(
+                                        principal, Privilege.ADMINISTER, open.entry(), found)));
+    }
+
+    private void authorizeAgain(Request request, Requester requester, Origin origin) {
+        Principal now =
+                requester
+                        .user()
+                        .map(user ->
+                                core.accessTokens()
+                                        .standIn(origin.tenant(), user)
+                                        .orElseThrow(() ->
+                                                HedgerowException.of(
+                                                        Failure.FORBIDDEN,
+                                                        "The user %s, who has queued this promotion, was deleted"
+                                                                .formatted(user))))
+                        .orElseGet(() ->
+                                Principal.ofNode(
+                                        origin.actor(),
+                                        origin.actor(),
+                                        origin.tenant(),
+                                        Privilege.RELEASE));
+        var _ =
+                core.authorizer()
+                        .publish(now, Privilege.RELEASE, CHANGE, request.graph(), request.branch());
+    }
 
     @Override
     public String kind() {
@@ -78,6 +131,7 @@ public final class Promotions implements OperationType<Promotions.Request> {
 
     @Override
     public void run(Request request, Steps steps) {
+        request.requester().ifPresent(each -> authorizeAgain(request, each, steps.origin()));
         steps.output(
                 Map.of(
                         "commit",

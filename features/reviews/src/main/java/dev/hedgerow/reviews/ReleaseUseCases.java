@@ -59,13 +59,17 @@ final class ReleaseUseCases {
      * @param holder names the activity
      */
     public LockClaim acquireLock(Principal principal, String graph, String holder, Duration lease) {
-        Graph open = authorizer.publish(principal, "take the lock", graph, Branch.MAIN);
+        Graph open =
+                authorizer.publish(
+                        principal, Privilege.RELEASE, "take the lock", graph, Branch.MAIN);
         return queries.locks().acquire(open.id(), holder, lease);
     }
 
     /** Extends the lease of a lock from now on. */
     public LockClaim renewLock(Principal principal, String graph, String token, Duration lease) {
-        Graph open = authorizer.publish(principal, "renew the lock", graph, Branch.MAIN);
+        Graph open =
+                authorizer.publish(
+                        principal, Privilege.RELEASE, "renew the lock", graph, Branch.MAIN);
         LockClaim claim = queries.locks().claim(open.id(), token);
         queries.locks().renew(claim, lease);
         return claim;
@@ -85,6 +89,7 @@ final class ReleaseUseCases {
                     "break the lock of another holder",
                     open.entry(),
                     Branch.MAIN);
+            authorizer.audit().announce(principal, "break a lock", open.entry().name(), "");
             queries.locks().breakLock(open.id());
         }
     }
@@ -154,7 +159,8 @@ final class ReleaseUseCases {
             ReleaseAction action,
             Optional<CommitTimestamp> commit,
             Options options) {
-        Graph open = authorizer.publish(principal, "change a release", graph, branch);
+        Graph open =
+                authorizer.publish(principal, Privilege.RELEASE, Promotions.CHANGE, graph, branch);
         if ((commit.isPresent() || options.reason().isPresent())
                 && action != ReleaseAction.PROMOTE) {
             throw HedgerowException.of(
@@ -255,7 +261,23 @@ final class ReleaseUseCases {
                                         case FOLLOW ->
                                                 releases.follow(tx, graph.id(), branch, claim);
                                     }
+                                    audit(tx, principal, graph, change);
                                     return branch;
                                 });
+    }
+
+    /** It makes no commit, so no log of the graph has it. */
+    private void audit(
+            dev.hedgerow.store.Transaction tx, Principal principal, Graph graph, Change change) {
+        if (graph.branch(change.branch()).rules().isProtected()) {
+            core.audit()
+                    .record(
+                            tx,
+                            principal,
+                            Promotions.CHANGE,
+                            graph.entry().name(),
+                            change.branch(),
+                            ResponseFormats.word(change.action()));
+        }
     }
 }

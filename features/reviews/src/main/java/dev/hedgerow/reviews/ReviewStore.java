@@ -263,8 +263,13 @@ final class ReviewStore {
         return resolutions;
     }
 
-    /** A digest that changes with every decision; empty without decisions. */
-    public static String digest(Map<String, Decision> decisions) {
+    /**
+     * A digest of what determines the changes of a merge besides its commit: the decisions, and the
+     * merge base. A branch can undo commits that it shares with another review, which shows only
+     * after that one is merged. Empty for a branch without decisions and without such commits.
+     */
+    public static String digest(Graph graph, Review review, Map<String, Decision> decisions) {
+        String base = graph.missingCommitOrigins(review.into(), review.from());
         Tuple all =
                 Tuple.ofAll(
                         new TreeMap<>(decisions)
@@ -274,11 +279,11 @@ final class ReviewStore {
                                                         each.conflict(),
                                                         DecisionCodec.encode(each)))
                                         .toList());
-        return decisions.isEmpty()
+        return decisions.isEmpty() && base.isEmpty()
                 ? ""
                 : HexFormat.of()
                         .formatHex(
-                                Digests.sha256(HexFormat.of().formatHex(all.encode())),
+                                Digests.sha256(HexFormat.of().formatHex(all.encode()) + base),
                                 0,
                                 DIGEST_BYTES);
     }

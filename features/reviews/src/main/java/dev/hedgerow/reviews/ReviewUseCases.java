@@ -284,7 +284,7 @@ public final class ReviewUseCases {
         return effect.map(each ->
                 ReviewViews.effect(
                         each,
-                        ReviewStore.digest(decisions),
+                        ReviewStore.digest(graph, review, decisions),
                         MergeRules.objection(principal, graph, review, each)));
     }
 

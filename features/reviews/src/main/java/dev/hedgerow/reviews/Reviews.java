@@ -8,7 +8,6 @@ import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
-import dev.hedgerow.graph.Graph;
 import dev.hedgerow.operations.OperationType;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,17 +35,7 @@ public final class Reviews implements Feature {
         part = new ReviewPart(core, events, changes);
         expiry = core.branches().expiry();
         core.branches().include(part);
-        core.actions()
-                .add(
-                        "promote",
-                        promotions,
-                        (principal, graph, branch) -> {
-                            Graph open =
-                                    authorizer.publish(
-                                            principal, "change a release", graph, branch);
-                            return new Promotions.Request(
-                                    open.id().value(), open.branch(branch).name());
-                        });
+        core.actions().add("promote", promotions, promotions::request);
         var merges = new MergeUseCases(core, authorizer, reviews, core.branches(), checks);
         automatic = new AutomaticMerges(core, reviews, merges, changes);
         var stored = new GraphQueryUseCases(core, authorizer, reviews);

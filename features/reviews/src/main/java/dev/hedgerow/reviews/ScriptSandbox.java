@@ -227,6 +227,11 @@ final class ScriptSandbox implements Access {
     }
 
     @Override
+    public void confirmCommit(dev.hedgerow.store.Transaction tx, Graph committed, String branch) {
+        // the database is its own
+    }
+
+    @Override
     public void checkSchemaChange(GraphId id, String branch, boolean addsRule) {
         check();
     }

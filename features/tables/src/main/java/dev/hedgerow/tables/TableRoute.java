@@ -28,7 +28,8 @@ final class TableRoute {
 
     private Reply run(Call call, OfAction request) {
         tables.checkRight(call.principal(), request.action());
-        byte[] answer = tables.run(call.principal(), request.action(), call.bytes(), call.key());
+        byte[] body = call.bytes();
+        byte[] answer = tables.run(call.reauthenticate(), request.action(), body, call.key());
         return new Reply.Bytes(200, answer, "application/json", Map.of());
     }
 }

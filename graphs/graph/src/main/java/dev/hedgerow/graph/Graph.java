@@ -15,6 +15,7 @@ import dev.hedgerow.graph.merge.Reversion;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
+import dev.hedgerow.graph.storage.CommitCondition;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.write.Writer;
@@ -27,7 +28,9 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * One graph: writes, branches, merges, history and views. Thread-safe. {@link Graphs} creates it at
@@ -282,6 +285,11 @@ public final class Graph {
         return MissingCommits.anyBy(graphContext, in, of, actor);
     }
 
+    /** Changes if and only if a branch gains some of the commits that it lacks of another one. */
+    public String missingCommitOrigins(String in, String of) {
+        return MissingCommits.origins(graphContext, in, of);
+    }
+
     /**
      * The number of commits in the log of a branch that another one does not contain, at most
      * {@link MissingCommits#MAX}.
@@ -360,6 +368,14 @@ public final class Graph {
     public MergePreview previewMerge(
             MergeRequest request, MergePreview.Page listing, CommitTimestamp into) {
         return merger.preview(request, listing, Optional.of(into));
+    }
+
+    /**
+     * Runs writes on this thread. An exception from the check, in its transaction, prevents a
+     * commit.
+     */
+    public <T> T guarded(Consumer<Transaction> check, Supplier<T> writes) {
+        return new CommitCondition(id(), check).during(writes);
     }
 
     /** Empty if the base is merged from several states, or is on a deleted branch. */

@@ -1,10 +1,12 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Dbms;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import java.util.Optional;
 
 /**
@@ -28,6 +30,9 @@ public interface Access {
     void checkRead(Reader reader, GraphId graph);
 
     void checkCommit(GraphId graph, String branch);
+
+    /** What can have changed since {@link #checkCommit}, in the transaction of the commit. */
+    void confirmCommit(Transaction tx, Graph graph, String branch);
 
     /**
      * @param addsRule whether the change needs room on the disk

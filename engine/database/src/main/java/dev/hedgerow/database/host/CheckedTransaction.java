@@ -276,10 +276,10 @@ public final class CheckedTransaction implements AutoCloseable {
         return Optional.ofNullable(ended).map(this::reported);
     }
 
-    /** Reports the watchdog's reason in place of its cancellation. */
+    /** Guards its commits, and reports the watchdog's reason in place of its cancellation. */
     private <T> T watched(Supplier<T> work) {
         try {
-            return work.get();
+            return graph.guarded(tx -> access.confirmCommit(tx, graph, at.toString()), work);
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED ? ended().orElse(e) : e;
         }

@@ -95,6 +95,7 @@ public final class CommitCodec {
 
     private static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
+        CommitCondition.require(tx, space);
         Ownership.joinCommit(tx, space.branch());
         tx.putVersionstamped(
                 GraphKeys.GRAPH,

@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import dev.hedgerow.cluster.ClusterRecovery;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.Sessions;
 import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.DurableFiles;
@@ -138,7 +139,7 @@ public final class RestoredDataFolder {
                     return backup;
                 });
         if (lines.contains(REVOKE)) {
-            AccessTokens.revokeAll(store);
+            Sessions.revokeAll(store);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Form;
+import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Quotas;
@@ -133,22 +134,29 @@ public final class RestContext {
             Route.Right right = route.right().orElseThrow();
             if (right.level() != Privilege.RUN
                     && !(right.exemptsPersons() && caller.kind() == Principal.Kind.PERSON)) {
-                AccessTokens.checkUnlimited(caller);
+                Permissions.checkUnlimited(caller);
                 core().authorizer().check(caller, right.level(), right.action());
-            }
-            if (route.isAnnounced()) {
-                core().audit()
-                        .announce(
-                                caller,
-                                right.action(),
-                                endpoint.path().contains("{graph}")
-                                        ? name(caller, call.parameter("graph"))
-                                        : "",
-                                call.toString());
             }
             principal = Optional.of(caller);
         }
-        return route.handler().apply(new RouteCall(call, principal), bound.request(call));
+        var routed = new RouteCall(call, principal);
+        Object request = bound.request(call);
+        if (route.changes()) {
+            // the body can have been held back
+            var _ = routed.reauthenticate();
+        }
+        if (route.isAnnounced()) {
+            Principal caller = routed.principal();
+            core().audit()
+                    .announce(
+                            caller,
+                            route.right().orElseThrow().action(),
+                            endpoint.path().contains("{graph}")
+                                    ? name(caller, call.parameter("graph"))
+                                    : "",
+                            call.toString());
+        }
+        return route.handler().apply(routed, request);
     }
 
     /**
@@ -218,7 +226,7 @@ public final class RestContext {
             throw AccessTokens.onlyForMcp();
         }
         if (!mayBeLimited) {
-            AccessTokens.checkUnlimited(principal);
+            Permissions.checkUnlimited(principal);
         }
         return principal;
     }

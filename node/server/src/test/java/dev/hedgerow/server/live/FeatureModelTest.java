@@ -57,28 +57,37 @@ final class FeatureModelTest {
     /** The same map as main while readers follow it. */
     private Map<String, Person> released = main;
 
+    private ForgedProvider provider;
     private LiveFleet fleet;
     private LiveServer server;
     private boolean isOpen;
     private int serial;
+    private int approvals;
 
     private record Person(String mail, String name, int v) {}
 
     @BeforeEach
     void start() throws IOException {
+        provider = new ForgedProvider();
         fleet =
                 new LiveFleet(
                         folder,
                         List.of(
+                                "--oidc-hosts",
+                                provider.host(),
                                 "--archive-location",
                                 Files.createDirectory(folder.resolve("archive")).toString()),
                         "east");
         server = fleet.control();
+        provider.register(server);
+        server.policy(
+                "rules: [{id: a, group: 'oidc:staff', graphs: [shop], actions: [write, approve]}]");
     }
 
     @AfterEach
     void stop() {
         fleet.close();
+        provider.close();
     }
 
     @ParameterizedTest
@@ -94,6 +103,8 @@ final class FeatureModelTest {
                                     this::review,
                                     this::pick,
                                     this::trim,
+                                    this::approve,
+                                    this::approve,
                                     this::mergeAutomatically,
                                     this::expire,
                                     () -> promote(mention()),
@@ -116,6 +127,9 @@ final class FeatureModelTest {
             promote(mention());
             done(server, server.delete(SHOP + "?purge=true"));
             known.values().forEach(this::assertInNoFile);
+            assertThat(server.audit("&graph=shop"))
+                    .filteredOn(entry -> entry.endsWith("|approve a review|shop|done"))
+                    .hasSize(approvals);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed %d%n%s".formatted(seed, String.join("\n", story)), e);
         }
@@ -258,6 +272,53 @@ final class FeatureModelTest {
         ok(post(review + "/merge", Map.of("ifFrom", rest)));
         main.putAll(added);
         assertThat(branches()).doesNotContain('"' + branch + '"');
+    }
+
+    /** An approval outlasts what other features do, but neither its user nor a new commit. */
+    private void approve() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var added = new TreeMap<String, Person>();
+        write(branch, added);
+        if (random.nextBoolean()) {
+            ok(post("/branches", Map.of("name", branch + "-stacked", "from", branch)));
+            branch += "-stacked";
+        }
+        String review =
+                "/reviews/"
+                        + ok(post("/reviews", Map.of("from", branch, "title", mention())))
+                                .text("id");
+        ok(
+                server.ask(
+                        server.token(),
+                        "PUT",
+                        SHOP + "/branches/main",
+                        Map.of("protected", true, "approvals", 1)));
+        String user = "user" + serial++;
+        ok(server.ask(provider.jwt(user, "staff"), "POST", SHOP + review + "/approve", Map.of()));
+        approvals++;
+        int choice = random.nextInt(5);
+        switch (choice) {
+            case 0 -> write(branch, added);
+            case 1 -> ok(server.delete("/v1/users/" + user));
+            case 2 -> move();
+            case 3 -> hibernate();
+            default -> restoreBackup();
+        }
+        String head = ok(server.get(SHOP + review)).json().at("/effect/fromCommit").asString();
+        Answer merged =
+                server.ask(
+                        provider.jwt("mia", "staff"),
+                        "POST",
+                        SHOP + review + "/merge",
+                        Map.of("ifFrom", head));
+        if (choice < 2) {
+            assertThat(merged.body()).contains("has 0 of the 1");
+            merged = post(review + "/merge", Map.of("ifFrom", head, "reason", mention()));
+        }
+        ok(merged);
+        main.putAll(added);
+        protect(false);
     }
 
     private String branches() {

@@ -39,6 +39,7 @@ final class ForgedProvider implements AutoCloseable {
     private final AtomicInteger ids = new AtomicInteger();
     volatile String idToken = "";
     volatile String lastForm = "";
+    volatile Runnable beforeKeys = () -> {};
 
     ForgedProvider() throws IOException {
         serve(
@@ -55,7 +56,12 @@ final class ForgedProvider implements AutoCloseable {
                                 issuer() + "/keys",
                                 "subject_types_supported",
                                 List.of("public")));
-        serve("/keys", () -> new JWKSet(KEY).toJSONObject());
+        serve(
+                "/keys",
+                () -> {
+                    beforeKeys.run();
+                    return new JWKSet(KEY).toJSONObject();
+                });
         serve(
                 "/token",
                 () ->
@@ -77,7 +83,7 @@ final class ForgedProvider implements AutoCloseable {
         }
     }
 
-    private void serve(String path, Supplier<Object> body) {
+    void serve(String path, Supplier<Object> body) {
         http.createContext(
                 path,
                 exchange -> {
@@ -102,12 +108,18 @@ final class ForgedProvider implements AutoCloseable {
         LiveServer server =
                 LiveServer.withFlags(
                         folder,
-                        Stream.concat(
-                                        Stream.of(
-                                                "--oidc-hosts",
-                                                issuer().substring("http://".length())),
-                                        Stream.of(flags))
+                        Stream.concat(Stream.of("--oidc-hosts", host()), Stream.of(flags))
                                 .toList());
+        register(server);
+        return server;
+    }
+
+    /** Its entry for the setting {@code oidc-hosts}. */
+    String host() {
+        return issuer().substring("http://".length());
+    }
+
+    void register(LiveServer server) {
         Answer set =
                 server.ask(
                         server.token(),
@@ -115,7 +127,6 @@ final class ForgedProvider implements AutoCloseable {
                         "/v1/tenants/default/oidc",
                         Map.of("issuer", issuer(), "clientId", "console", "publicUrl", PUBLIC_URL));
         assertThat(set.status()).as(set.body()).isEqualTo(200);
-        return server;
     }
 
     JWTClaimsSet.Builder claims(String user, String... groups) {

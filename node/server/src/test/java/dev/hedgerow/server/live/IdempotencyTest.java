@@ -479,6 +479,7 @@ class IdempotencyTest {
             }
             String method = route.substring(0, route.indexOf(' '));
             var key = Map.of("Idempotency-Key", "key-" + route.replaceAll("\\W", ""));
+            refusedAfterARevocation(route, method, write);
             var first = server.ask(server.token(), method, write.path(), write.body(), key);
             settle(route, first);
             var again = server.ask(server.token(), method, write.path(), write.body(), key);
@@ -547,6 +548,22 @@ class IdempotencyTest {
                 assertThat(entries.get()).as(route[1]).isEqualTo(before + 1);
             }
         }
+    }
+
+    /** This test has a valid request for each write, so it also holds back their bodies. */
+    private void refusedAfterARevocation(String route, String method, Write write) {
+        if (write.body() == null || write.body().equals("")) {
+            return;
+        }
+        var thief = server.post("/v1/tokens", Map.of("name", "thief", "right", "administer"));
+        var late =
+                server.askLate(
+                        thief.text("token"),
+                        method,
+                        write.path(),
+                        write.body(),
+                        () -> server.delete("/v1/tokens/" + thief.text("id")));
+        assertThat(late.status()).as("%s: %s", route, late).isEqualTo(401);
     }
 
     /** Waits for the end of an operation, because its state changes between two responses. */

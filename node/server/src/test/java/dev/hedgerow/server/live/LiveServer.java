@@ -33,6 +33,7 @@ import dev.hedgerow.server.trace.OtlpTracer;
 import dev.hedgerow.store.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -43,6 +44,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -303,7 +305,7 @@ final class LiveServer implements AutoCloseable {
                         30,
                         flagged.queries().slow(),
                         flagged.queries().csvFolders(),
-                        List.of(),
+                        flagged.queries().csvHosts(),
                         ModelSettings.parse(mode.models()),
                         URI.create("http://hub.invalid")),
                 new NodeConfiguration.StoreSettings(
@@ -476,15 +478,42 @@ final class LiveServer implements AutoCloseable {
             request.header("Content-Type", "application/json");
         }
         headers.forEach(request::header);
+        return send(request.build());
+    }
+
+    /**
+     * Sends the body only after the node has authenticated the request, and something has happened.
+     */
+    Answer askLate(String bearer, String method, String path, Object body, Runnable meanwhile) {
+        byte[] bytes =
+                body instanceof String text
+                        ? text.getBytes(StandardCharsets.UTF_8)
+                        : JSON.writeValueAsBytes(body);
+        return send(
+                HttpRequest.newBuilder(url(path))
+                        .header("Authorization", "Bearer " + bearer)
+                        .header("Content-Type", "application/json")
+                        .timeout(Duration.ofMinutes(4))
+                        .expectContinue(true)
+                        .method(
+                                method,
+                                HttpRequest.BodyPublishers.ofInputStream(() -> {
+                                    meanwhile.run();
+                                    return new ByteArrayInputStream(bytes);
+                                }))
+                        .build());
+    }
+
+    private Answer send(HttpRequest request) {
         try {
-            HttpResponse<String> reply = http.send(request.build(), BodyHandlers.ofString());
+            HttpResponse<String> reply = http.send(request, BodyHandlers.ofString());
             String type = reply.headers().firstValue("Content-Type").orElse("");
             return new Answer(reply.statusCode(), type, reply.body());
         } catch (IOException e) {
-            throw new IllegalStateException(method + " " + path, e);
+            throw new IllegalStateException(request.toString(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException(method + " " + path, e);
+            throw new IllegalStateException(request.toString(), e);
         }
     }
 

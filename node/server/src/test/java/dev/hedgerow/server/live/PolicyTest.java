@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.AuditLog;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -559,6 +560,67 @@ rules:
                         "olaf|approve a review|g|done",
                         "noor|merge a review|g|done",
                         "admin|override approvals|g|done");
+    }
+
+    @Test
+    void approvalEndsWhenAnotherMergeUncoversAChange() {
+        server.towns("g");
+        String mia = user("mia", "staff");
+        String noor = user("noor", "staff");
+        server.policy(
+                "rules: [{id: a, group: 'oidc:staff', graphs: [g], actions: [write, approve]}]");
+        protect("g", 1);
+        String fix =
+                propose(mia, "g", "fix", "main", "MATCH (t:Town {code: 'A'}) SET t.people = 1");
+        String other = propose(mia, "g", "other", "main", "CREATE (:Town {code: 'C'})");
+        post(mia, "/g/branches", "name", "x", "from", "fix");
+        server.cypher(
+                mia,
+                "g",
+                "x",
+                "MATCH (t:Town {code: 'A'}) SET t.people = null CREATE (:Town {code: 'D'})");
+        String hidden = "/g/reviews/" + post(mia, "/g/reviews", "from", "x").text("id");
+        String seen = server.get("/v1/graphs" + hidden).json().at("/effect/decisions").asString();
+        List.of(fix, other, hidden).forEach(review -> post(noor, review + "/approve"));
+
+        assertThat(post(noor, other + "/merge").status()).isEqualTo(200);
+        assertThat(server.get("/v1/graphs" + hidden).json().at("/approvals/users")).hasSize(1);
+        assertThat(post(noor, fix + "/merge").status()).isEqualTo(200);
+        assertThat(post(noor, hidden + "/merge").text("detail")).contains("has 0 of the 1");
+        assertThat(post(noor, hidden + "/approve", "ifDecisions", seen).code())
+                .isEqualTo("precondition_failed");
+        post(noor, hidden + "/approve");
+        assertThat(post(noor, hidden + "/merge").status()).isEqualTo(200);
+    }
+
+    @Test
+    void refusalsTakeLittleMemoryAndHideNobody() {
+        AuditLog log = server.node().core().audit();
+        var rita = new AuditLog.Subject(AccessTokens.TENANT, "", "rita", "", "");
+        IntStream.range(0, 10_001)
+                .forEach(i ->
+                        log.count(
+                                rita,
+                                "create a graph",
+                                "x".repeat(1_000) + i,
+                                AuditLog.Outcome.REFUSED));
+        log.flush();
+        assertThat(log.read(Instant.EPOCH, "", true, 10))
+                .filteredOn(entry -> entry.event().subject().equals(rita))
+                .extracting(AuditLog.Entry::count)
+                .containsExactly(10_001L);
+
+        IntStream.range(0, 10_001)
+                .forEach(i -> log.count(rita, "create a graph", "g" + i, AuditLog.Outcome.REFUSED));
+        server.ask(user("mia"), "GET", "/v1/policy", null);
+        log.flush();
+        assertThat(log.read(Instant.EPOCH, "", true, 20_000))
+                .filteredOn(entry -> entry.event().action().equals("others"))
+                .isNotEmpty()
+                .noneMatch(entry ->
+                        entry.event()
+                                .subject()
+                                .equals(AuditLog.Subject.unknown(AccessTokens.TENANT, "")));
     }
 
     @Test

@@ -14,6 +14,8 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
@@ -26,8 +28,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -337,6 +343,42 @@ final class SignInTest {
     }
 
     @Test
+    void providerThatHangsHoldsFewVerifications() throws InterruptedException {
+        var answers = new CompletableFuture<Boolean>();
+        provider.beforeKeys = answers::join;
+        String jwt = provider.jwt("mia");
+        var refused = new LinkedBlockingQueue<String>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, 12)
+                    .forEach(_ -> threads.execute(() -> refused.add(self(jwt).body())));
+            String first = refused.take();
+            int ofToken = self(server.token()).status();
+            answers.complete(true);
+            assertThat(first).contains("Too many sign-ins wait for its keys");
+            assertThat(ofToken).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void agentDisplacesNoSessionOfItsUser() {
+        Principal mia = server.node().core().accessTokens().anyCaller(provider.jwt("mia"), "");
+        String agent = provider.ofAgent("mia", "graphs:read");
+        assertThat(
+                        Stream.of("~", "=")
+                                .map(end ->
+                                        server.tool(agent + end, "list_graphs", Map.of()).status()))
+                .containsOnly(401);
+        AccessTokens tokens = server.node().core().accessTokens();
+        List<Principal> agents =
+                Stream.generate(() -> tokens.anyCaller(provider.ofAgent("mia", "graphs:read"), ""))
+                        .limit(100)
+                        .toList();
+        assertThat(tokens.isValid(mia)).isTrue();
+        server.ask(server.token(), "PUT", "/v1/users/mia", Map.of("disabled", true));
+        assertThat(agents).noneMatch(tokens::isValid);
+    }
+
+    @Test
     void browserComesBackOnlyWithItsOwnStateAndNonce() throws Exception {
         try (var http = HttpClient.newHttpClient()) {
             var left =
@@ -478,11 +520,19 @@ final class SignInTest {
         assertThat(self(owned).json().get("grants")).isEmpty();
     }
 
+    private static long threadsThatHash() {
+        return Thread.getAllStackTraces().values().stream()
+                .filter(stack ->
+                        Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("pbkdf2")))
+                .count();
+    }
+
     @Test
-    void thousandWrongPasswordsAreMostlyNotHashedAndLeaveQueriesRunning() throws Exception {
+    void thousandWrongPasswordsAreMostlyNotHashedAndLeaveQueriesRunning() {
         server.post("/v1/graphs", Map.of("name", "g"));
-        var hashed = new AtomicInteger();
+        var answers = new ConcurrentLinkedQueue<String>();
         var sent = new AtomicInteger();
+        var hashing = new LongSummaryStatistics();
         Instant begun = server.environment().clock().instant();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, 20)
@@ -491,31 +541,23 @@ final class SignInTest {
                                 for (int i = sent.incrementAndGet();
                                         i <= 1_000;
                                         i = sent.incrementAndGet()) {
-                                    hashed.addAndGet(
-                                            signIn("user" + i, PASSWORD)
-                                                            .body()
-                                                            .contains("password is wrong")
-                                                    ? 1
-                                                    : 0);
+                                    answers.add(signIn("user" + i, PASSWORD).body());
                                 }
                             }));
             while (sent.get() < 1_000) {
                 assertThat(server.cypher(server.token(), "g", "main", "RETURN 1").status())
                         .isEqualTo(200);
+                hashing.accept(threadsThatHash());
             }
         }
-        assertThat(hashed.get())
-                .isBetween(
-                        1,
-                        22
-                                + (int)
-                                                Duration.between(
-                                                                begun,
-                                                                server.environment()
-                                                                        .clock()
-                                                                        .instant())
-                                                        .toSeconds()
-                                        / 2);
+        long seconds = Duration.between(begun, server.environment().clock().instant()).toSeconds();
+        assertThat(hashing.getMax()).as("hashes at once").isBetween(1L, 2L);
+        assertThat(answers)
+                .filteredOn(each -> each.contains("password is wrong"))
+                .hasSizeBetween(1, 22 + (int) seconds / 2);
+        assertThat(answers)
+                .as("refused without waiting for a core")
+                .anyMatch(each -> each.contains("This node is checking too many passwords"));
         assertThat(server.audit(""))
                 .containsOnlyOnce("admin|change the identity provider||done")
                 .contains("|sign in||refused")

@@ -1,0 +1,64 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.store.Transaction;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Repeats in the transaction of a commit what can have changed since its request was authorized.
+ * Otherwise a caller could keep an upload or a query open, and finish it after a revocation.
+ *
+ * <p>It reads from the snapshot, so that a commit stays within one Raft group. A new protection
+ * still conflicts with the commit, which reads the row of its branch.
+ */
+public record CommitGuard(
+        Authorizer authorizer,
+        AccessTokens tokens,
+        Principal principal,
+        Graph graph,
+        String branch) {
+    /** Runs writes on this thread. */
+    public <T> T around(Supplier<T> writes) {
+        return graph.guarded(this::check, writes);
+    }
+
+    void check(Transaction tx) {
+        tokens.requireNotRevoked(tx.snapshot(), principal);
+        authorizer.checkProtection(
+                principal, "write", graph.entry(), graph.findBranch(tx.snapshot(), branch));
+    }
+
+    /** For a merge or revert, after its changes. */
+    public Consumer<Transaction> ofMerge() {
+        return ofSchema().andThen(this::check);
+    }
+
+    /** The same for the merge of a review, which is how a protected branch gets its commits. */
+    public Consumer<Transaction> ofReview() {
+        return ofSchema().andThen(tx -> tokens.requireNotRevoked(tx.snapshot(), principal));
+    }
+
+    /** The commit may change the schema only if the caller may. */
+    private Consumer<Transaction> ofSchema() {
+        Optional<Branch> before =
+                graph.findBranch(branch)
+                        .filter(found ->
+                                !Authorizer.allows(
+                                        principal, Privilege.SCHEMA, graph.entry(), found));
+        return tx ->
+                before.ifPresent(found -> {
+                    if (graph.findBranch(tx, branch).orElseThrow().schemaVersion()
+                            != found.schemaVersion()) {
+                        authorizer.checkBranch(
+                                principal,
+                                Privilege.SCHEMA,
+                                "change the schema by a merge or revert",
+                                graph.entry(),
+                                branch);
+                    }
+                });
+    }
+}
