@@ -264,6 +264,7 @@ final class SignInTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Timeout(90)
     void revocationEndsATransactionAndAStreamInAnotherCell(boolean disables) throws Exception {
         Path other = folder.resolve("east");
         try (var east = LiveServer.withFlags(other, server.invited(other, Map.of("name", "east")));
@@ -285,8 +286,10 @@ final class SignInTest {
                                     .header("Authorization", "Bearer " + jwt)
                                     .build(),
                             HttpResponse.BodyHandlers.ofLines());
-            try (Session session =
-                    drivers.connect(east.openBolt(BoltLimits.DEFAULT), "g", jwt).session()) {
+            try (Stream<String> lines = stream.body();
+                    Session session =
+                            drivers.connect(east.openBolt(BoltLimits.DEFAULT), "g", jwt)
+                                    .session()) {
                 Transaction tx = session.beginTransaction();
                 rows(tx, "CREATE ()");
                 if (disables) {
@@ -295,9 +298,10 @@ final class SignInTest {
                     server.policy(ALL.replace("'*'", "other"));
                 }
                 assertThat(code(tx::commit)).startsWith("ClientError.Security.");
+                assertThat(lines.toList())
+                        .anyMatch(
+                                line -> line.contains(disables ? "unauthenticated" : "forbidden"));
             }
-            assertThat(stream.body().toList())
-                    .anyMatch(line -> line.contains(disables ? "unauthenticated" : "forbidden"));
             assertThat(
                             east.cypher(server.token(), "g", "main", "MATCH (n) RETURN n")
                                     .json()
