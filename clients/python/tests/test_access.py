@@ -20,11 +20,14 @@ def test_user_signs_in_approves_and_is_disabled(
 ) -> None:
     graph = db.create_graph("approved")
     graph.protect(approvals=1)
+    assert [(each.protected, each.approvals) for each in graph.branches()] == [(True, 1)]
     graph.create_branch("x")
     graph.query("CREATE ()", at="x")
     review = graph.reviews.open("x")
     db.access.create_user("noor", "a long password")
+    first = db.access.apply_policy("rules: []")
     db.access.apply_policy("rules: [{id: a, user: noor, graphs: [approved], actions: [approve]}]")
+    assert db.access.policy(first.version).text == "rules: []"
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.delenv("HEDGEROW_TOKEN", raising=False)
 
@@ -36,8 +39,10 @@ def test_user_signs_in_approves_and_is_disabled(
             1, ("noor",)
         )
         assert noor.create_token("robin", "read", valid=timedelta(hours=1)).name == "noor via robin"
+        with pytest.raises(hedgerow.AccessError, match=r"password is wrong$"):
+            noor.access.change_password("not the password", "another password")
         db.access.change_user("noor", disabled=True)
-        with pytest.raises(hedgerow.AccessError):
+        with pytest.raises(hedgerow.AccessError, match="sign-in has ended: use 'hedgerow login"):
             noor.tokens()
     assert "approve a review" in [entry.action for entry in db.access.audit(user="noor")]
 

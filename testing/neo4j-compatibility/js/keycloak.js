@@ -77,15 +77,15 @@ const headers = { Authorization: `Bearer ${kept.tokens.access_token}` };
 assert.equal((await fetch(`${url}/v1/graphs`, { headers })).status, 401);
 
 const noor = await newPage();
-await noor.goto(url);
+await noor.goto(`${url}/g/shop/reviews/${review}`);
 await noor.getByRole("button", { name: /^Continue with/ }).click();
 await signIn(noor, "noor");
 await noor.getByRole("button", { name: "Sign out" }).waitFor();
-await noor.goto(`${url}/g/shop/reviews/${review}`);
 await noor.getByText("0 of 1 approval").waitFor();
 await noor.getByRole("button", { name: "Approve" }).click();
 await noor.getByRole("button", { name: "Merge 1 change" }).click();
 await noor.getByRole("button", { name: "Send back" }).waitFor({ state: "detached" });
+await noor.getByText("1 of 1 approval").waitFor();
 
 // the device flow, and a command that must renew its token first
 const login = spawn(COMMAND, ["login", url]);

@@ -8,14 +8,17 @@ import sys
 import tempfile
 import threading
 import time
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 import httpx
 
-from .errors import AccessError, UnavailableError
+from .errors import AccessError, HedgerowError, UnavailableError
 
+_ENDED = "Your sign-in has ended"
+_AGAIN = "use 'hedgerow login {}' again, or 'hedgerow logout'"
 _MARGIN_SECONDS = 20
 _renewal = threading.Lock()
 
@@ -49,7 +52,7 @@ def current_token(file: Path, url: str) -> str:
             return str(login["token"])
         refresh = login.get("refresh")
         if login.get("url") != url or not refresh:
-            raise _refused("it has ended", url)
+            raise AccessError(_ENDED, code="unauthenticated", fix=_AGAIN.format(url))
         tokens = _post(
             refresh["endpoint"],
             refresh["clientId"],
@@ -57,6 +60,17 @@ def current_token(file: Path, url: str) -> str:
             refresh_token=refresh["token"],
         )
         return save(file, _login(url, tokens, refresh))
+
+
+def explained(error: HedgerowError, tokens: Callable[[], str] | None) -> HedgerowError:
+    """A node cannot tell an ended session from an unknown token, but its client can."""
+    is_saved = isinstance(tokens, partial) and tokens.func is current_token
+    if not is_saved or error.status != 401 or error.context.get("credential") == "password":
+        return error
+    # the node says why a JWT is not valid
+    message = error.message if "JWT" in error.message else _ENDED
+    fix = _AGAIN.format(cast("partial[str]", tokens).args[1])
+    return AccessError(message, code=error.code, fix=fix, key=error.key, status=error.status)
 
 
 def at_provider(url: str, provider: Mapping[str, str]) -> dict[str, Any]:
@@ -108,5 +122,5 @@ def _refused(reason: str, url: str) -> AccessError:
     return AccessError(
         f"The sign-in is not valid: {reason}",
         code="unauthenticated",
-        fix=f"use 'hedgerow login {url}' again, or 'hedgerow logout'",
+        fix=_AGAIN.format(url),
     )

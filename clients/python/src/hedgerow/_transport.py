@@ -22,6 +22,7 @@ import httpx
 
 from ._address import Address
 from ._health import HealthCheck
+from ._login import explained
 from ._tls import context
 from .errors import HedgerowError, NodeError, UnavailableError, error_of
 
@@ -159,7 +160,7 @@ class Transport:
                 self._reached = arrived = True
                 if not response.is_success:
                     with closing(response):
-                        raise _problem(response, call)
+                        raise explained(_problem(response, call), self.address.tokens)
                 return read(response)
             except (httpx.TransportError, IncompleteResponseError) as error:
                 refused = isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout))

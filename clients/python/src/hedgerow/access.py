@@ -80,17 +80,18 @@ class Access:
         """A new password, like disabling, ends the user's sessions and tokens."""
         self._write("PUT", path("users", name), password=password, disabled=disabled)
 
-    def delete_user(self, name: str) -> None:
-        """Deletes a user with its sessions and tokens."""
-        self._transport.json(Call("DELETE", path("users", name), key=new_key()))
+    def delete_user(self, name: str) -> str:
+        """Deletes a user with its sessions and tokens. Returns its id, for :meth:`audit`."""
+        return str(self._transport.json(Call("DELETE", path("users", name), key=new_key()))["id"])
 
     def change_password(self, current: str, password: str) -> None:
         """Changes the caller's own password, which ends all its sessions."""
         self._write("POST", path("password"), current=current, password=password)
 
-    def policy(self) -> Policy:
-        """The present policy."""
-        return build(Policy, self._transport.json(Call("GET", path("policy"))))
+    def policy(self, version: int | None = None) -> Policy:
+        """The present policy, or one of its last 100 versions."""
+        answer = self._transport.json(Call("GET", path("policy"), {"version": version}))
+        return build(Policy, answer)
 
     def apply_policy(
         self, text: str, *, preview: bool = False, if_version: int | None = None
@@ -111,7 +112,7 @@ class Access:
     def audit(
         self, *, since: datetime | None = None, user: str | None = None, graph: str | None = None
     ) -> Iterator[AuditEntry]:
-        """The audit log of all cells, oldest first.
+        """The audit log of all cells, oldest first. ``graph`` can be a pattern.
 
         Raises:
             UnavailableError: A cell did not answer.

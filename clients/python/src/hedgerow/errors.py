@@ -139,16 +139,17 @@ def error_of(problem: Mapping[str, Any], *, write: bool, key: str | None) -> Hed
     """The exception for a problem document of the node."""
     code = str(problem.get("code", "internal"))
     status = int(problem.get("status", 500))
+    context = problem.get("context") or {}
     default = InvalidRequestError if 400 <= status < 500 else NodeError
     error = _CODES.get(code, _STATUS.get(status, default))(
         str(problem.get("detail") or problem.get("title") or "The node gave no reason"),
         code=code,
-        fix=_FIXES.get(code, ""),
+        fix="" if context.get("credential") == "password" else _FIXES.get(code, ""),
         took_effect=None if write and code in _UNKNOWN else False,
         key=key,
         status=status,
         violations=build(tuple[Violation, ...], problem.get("violations", [])),
-        context=problem.get("context"),
+        context=context,
     )
     if isinstance(error, MergeConflictError):
         error.conflicts = build(tuple[Conflict, ...], problem.get("conflicts", []))

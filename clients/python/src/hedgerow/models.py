@@ -140,7 +140,7 @@ class Commit:
 
 @dataclass(frozen=True, slots=True)
 class Branch:
-    """A branch and its newest commit."""
+    """A branch and its newest commit. A review of it needs so many ``approvals``."""
 
     name: str
     commit: str
@@ -149,6 +149,8 @@ class Branch:
     created_at: datetime | None = None
     expires_at: datetime | None = None
     delete_on_merge: bool = False
+    protected: bool = False
+    approvals: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -351,10 +353,11 @@ class LeftOut:
 
 @dataclass(frozen=True, slots=True)
 class Approvals:
-    """Who has approved what would be merged now, and how many the branch needs."""
+    """Who has approved what would be merged now or was merged, and how many the branch needs."""
 
     needed: int
     users: tuple[str, ...]
+    overridden: bool = False
 
 
 @dataclass(frozen=True, slots=True)

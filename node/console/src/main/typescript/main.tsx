@@ -3,9 +3,10 @@ import { QueryClientProvider } from "@tanstack/react-query";
 import { createRoot } from "react-dom/client";
 import { App } from "./app";
 import { client } from "./base/data";
-import { signInByLink } from "./session";
+import { comeBack, signInByLink } from "./session";
 import "./styles/all.css";
 
+comeBack();
 await signInByLink();
 createRoot(document.getElementById("root")!).render(
     <StrictMode>

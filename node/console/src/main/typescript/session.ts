@@ -27,6 +27,30 @@ export async function signInByLink(): Promise<void> {
     }
 }
 
+const LEFT = "hedgerow.left";
+
+/** Goes to the identity provider, which sends the browser back to the start page. */
+export function leaveFor(url: string): void {
+    try {
+        sessionStorage.setItem(LEFT, location.href);
+    } finally {
+        location.assign(url);
+    }
+}
+
+/** Replaces the start page by the address that this tab has left for the provider. */
+export function comeBack(): void {
+    try {
+        const left = sessionStorage.getItem(LEFT);
+        sessionStorage.removeItem(LEFT);
+        if (left && location.href === `${location.origin}/`) {
+            history.replaceState(null, "", left);
+        }
+    } catch {
+        // a browser without storage stays on the start page
+    }
+}
+
 export async function signOut(): Promise<void> {
     await request("DELETE", "/v1/session");
     location.assign("/");

@@ -6,7 +6,7 @@ import type { SignInOptions } from "./base/api";
 import { get } from "./base/data";
 import { Button, Failure } from "./base/parts";
 import { Logo } from "./logo";
-import { linkFailure, signIn } from "./session";
+import { leaveFor, linkFailure, signIn } from "./session";
 
 /**
  * @param again whether a session has ended: the page below keeps its state
@@ -44,10 +44,7 @@ export function SignIn({ again = false }: { again?: boolean }) {
                 <Logo />
                 <h1 id="signin">{again ? "Your session has ended" : "Sign in to Hedgerow"}</h1>
                 {options?.provider && (
-                    <Button
-                        primary
-                        onClick={() => location.assign(`${options.provider!.publicUrl}/sign-in/oidc${query}`)}
-                    >
+                    <Button primary onClick={() => leaveFor(`${options.provider!.publicUrl}/sign-in/oidc${query}`)}>
                         <LogIn /> Continue with {new URL(options.provider.issuer).hostname}
                     </Button>
                 )}

@@ -272,6 +272,7 @@ await step("a reader sees why there is no merge", async () => {
     await page.reload();
     await page.getByText("You may not merge into main").waitFor();
     assert.ok(await mergeButton.isDisabled());
+    assert.equal(await page.getByRole("button", { name: /^(Send back|Reject)$/ }).count(), 0);
 });
 
 await end();

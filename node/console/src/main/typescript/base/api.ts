@@ -56,11 +56,13 @@ export interface ApplyPolicy {
     ifVersion?: number;
 }
 
-/** Who has approved what would be merged now. */
+/** Who has approved what would be merged now, or what was merged. */
 export interface Approvals {
     /** By the target branch */
     needed: number;
     users: string[];
+    /** Whether an administrator has merged it with fewer */
+    overridden: boolean;
 }
 
 /** A request to approve a review. Another commit or decision voids the approval. */
@@ -420,6 +422,8 @@ export interface ChangedRow {
 /** A user after a change. */
 export interface ChangedUser {
     name: string;
+    /** By which the audit log finds its entries, also after its deletion */
+    id: string;
     /** Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest. */
     unconfirmed?: string[];
 }

@@ -1,7 +1,7 @@
 /** Whether the branch can be merged now, and the actions of the reviewer. */
 import { type ReactNode, useState } from "react";
 import { CircleAlert, CircleCheck, CircleDot, CircleX, GitMerge, Undo2 } from "lucide-react";
-import type { Review, ReviewEffect } from "../base/api";
+import type { Approvals, Review, ReviewEffect } from "../base/api";
 import { client, useCaller } from "../base/data";
 import { plural, short, totals } from "../base/format";
 import { Button, Failure, Link, Time } from "../base/parts";
@@ -28,6 +28,20 @@ function Gate({
                 {children && <small>{children}</small>}
             </span>
         </div>
+    );
+}
+
+function ApprovalGate({ needed, users, overridden }: Approvals) {
+    const lacks = users.length < needed;
+    const count = needed ? `${users.length} of ${plural(needed, "approval")}` : plural(users.length, "approval");
+    return (
+        <Gate
+            tone={lacks ? "changed" : "added"}
+            icon={lacks ? <CircleDot /> : <CircleCheck />}
+            title={overridden ? `${count}, overridden by an administrator` : count}
+        >
+            {users.join(", ")}
+        </Gate>
     );
 }
 
@@ -175,12 +189,15 @@ export function MergeCard({
     review,
     effect,
     mayMerge,
+    mayWrite,
     isCurrent,
 }: {
     graph: string;
     review: Review;
     effect: ReviewEffect;
     mayMerge: boolean;
+    /** To the merged branch, which allows closing its review. */
+    mayWrite: boolean;
     /** Whether the reviewer sees the newest commits of both branches. */
     isCurrent: boolean;
 }) {
@@ -227,17 +244,7 @@ export function MergeCard({
                     {review.notAutomatic}
                 </Gate>
             )}
-            {review.approvals && (
-                <Gate
-                    tone={lacksApprovals ? "changed" : "added"}
-                    icon={lacksApprovals ? <CircleDot /> : <CircleCheck />}
-                    title={
-                        needed ? `${users.length} of ${plural(needed, "approval")}` : plural(users.length, "approval")
-                    }
-                >
-                    {users.join(", ")}
-                </Gate>
-            )}
+            {review.approvals && <ApprovalGate {...review.approvals} />}
             <Gates effect={effect} into={review.into} isCurrent={isCurrent} />
             {needsReason && mayMerge && caller?.right === "administer" && (
                 <label className="reason">
@@ -271,12 +278,16 @@ export function MergeCard({
                             Approve
                         </Button>
                     )}
-                    <Button disabled={action.busy} onClick={() => setAnswer("return")}>
-                        Send back
-                    </Button>
-                    <Button disabled={action.busy} onClick={() => setAnswer("close")}>
-                        Reject
-                    </Button>
+                    {mayMerge && (
+                        <Button disabled={action.busy} onClick={() => setAnswer("return")}>
+                            Send back
+                        </Button>
+                    )}
+                    {(mayMerge || mayWrite) && (
+                        <Button disabled={action.busy} onClick={() => setAnswer("close")}>
+                            Reject
+                        </Button>
+                    )}
                 </div>
             ) : (
                 <AnswerForm
@@ -355,6 +366,7 @@ export function EndCard({ graph, review }: { graph: string; review: Review }) {
                     </Link>
                 )}
             </Gate>
+            {review.approvals && <ApprovalGate {...review.approvals} />}
             {review.merged && (
                 <div className="merge-actions">
                     <Button

@@ -208,6 +208,7 @@ function OpenReview({
                     effect={{ ...effect, ...shown(seen) }}
                     isCurrent={!moved}
                     mayMerge={may(review.into, "merge")}
+                    mayWrite={may(review.from, "write")}
                 />
                 <DrawingCard
                     graph={graph}

@@ -30,7 +30,8 @@ public final class Main {
         Session session = new Session(options, terminal, world, environment);
         CommandLine line = CommandTree.forArguments(options, session, arguments);
         Failures failures = new Failures(options, terminal);
-        line.setExecutionExceptionHandler((exception, _, _) -> failures.failed(exception));
+        line.setExecutionExceptionHandler(
+                (exception, _, _) -> failures.failed(session.explained(exception)));
         line.setParameterExceptionHandler(failures::misused);
         if (arguments.isEmpty()) {
             line.usage(line.getOut());

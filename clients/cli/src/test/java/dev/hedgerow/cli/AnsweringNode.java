@@ -86,9 +86,12 @@ public final class AnsweringNode implements AutoCloseable {
     int run(OutputStream target, Map<String, String> more, String... arguments) {
         var terminal = Terminal.plain(target, new PrintStream(err, true, StandardCharsets.UTF_8));
         Map<String, String> environment = new LinkedHashMap<>(more);
-        environment.putIfAbsent(
-                "HEDGEROW_URL", "http://127.0.0.1:" + server.getAddress().getPort());
+        environment.putIfAbsent("HEDGEROW_URL", url());
         return Main.run(List.of(arguments), terminal, Environment.system(), environment);
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** The output since the last reset. */

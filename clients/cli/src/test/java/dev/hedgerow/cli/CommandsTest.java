@@ -2,6 +2,7 @@ package dev.hedgerow.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.cli.session.SavedLogin;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.Failure;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,23 @@ class CommandsTest {
         assertThat(run("graph", "show", "g")).isEqualTo(expected);
         assertThat(err()).isEqualTo("hedgerow: d\n");
         assertThat(out()).isEmpty();
+    }
+
+    @Test
+    void refusedLoginHasEndedUnlessAPasswordWasWrong() {
+        var _ =
+                new SavedLogin(node.url(), "hg_old", Long.MAX_VALUE, Optional.empty())
+                        .save(home.resolve(".hedgerow/login.json"));
+        String refusal = "{\"code\": \"unauthenticated\", \"detail\": \"d\", \"context\": {%s}}";
+
+        node.status(401);
+        node.answers("/v1/graphs/g", refusal.formatted(""));
+        node.answers("/v1/graphs/h", refusal.formatted("\"credential\": \"password\""));
+
+        assertThat(run("graph", "show", "h")).isEqualTo(6);
+        assertThat(err()).isEqualTo("hedgerow: d\n");
+        assertThat(run("graph", "show", "g")).isEqualTo(6);
+        assertThat(err()).contains("Your sign-in has ended: use 'hedgerow login " + node.url());
     }
 
     @Test

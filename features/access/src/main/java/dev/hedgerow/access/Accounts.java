@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -154,7 +155,9 @@ final class Accounts {
                             "sign in",
                             "",
                             AuditLog.Outcome.REFUSED);
-            throw e;
+            throw e.failure() == Failure.UNAUTHENTICATED
+                    ? refusal(String.valueOf(e.getMessage()))
+                    : e;
         }
         throttle.succeeded(key, address);
         return stored.orElseThrow();
@@ -173,9 +176,13 @@ final class Accounts {
     }
 
     private static HedgerowException wrong() {
+        return refusal("The user name or the password is wrong");
+    }
+
+    /** By its context, clients tell it from the end of their session. */
+    private static HedgerowException refusal(String sentence) {
         return HedgerowException.of(
-                Failure.UNAUTHENTICATED,
-                "The user name or the password is wrong. An access token begins with hg_");
+                Failure.UNAUTHENTICATED, sentence, Map.of("credential", "password"));
     }
 
     /**

@@ -14,7 +14,10 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.Users;
+import dev.hedgerow.database.host.GraphPattern;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -63,7 +66,9 @@ final class AuditRoutes {
         boolean matches(AuditLog.Event event) {
             AuditLog.Subject who = event.subject();
             return who.tenant().equals(tenant)
-                    && (graph.isEmpty() || event.graph().equals(graph))
+                    && (graph.isEmpty()
+                            || (!event.graph().isEmpty()
+                                    && GraphPattern.matches(graph, event.graph())))
                     && (user.isEmpty()
                             || user.equals(who.user().isEmpty() ? who.client() : who.user()));
         }
@@ -122,21 +127,7 @@ final class AuditRoutes {
             core.audit().flush();
         }
         Instant since = request.since().map(AuditRoutes::time).orElse(Instant.EPOCH);
-        String user =
-                request.user()
-                        .map(name ->
-                                Optional.of(name)
-                                        .filter(Accounts::isName)
-                                        .flatMap(_ ->
-                                                core.store()
-                                                        .transact(tx ->
-                                                                Users.find(
-                                                                        tx,
-                                                                        principal.tenant(),
-                                                                        name)))
-                                        .map(Users.User::id)
-                                        .orElse(name))
-                        .orElse("");
+        String user = request.user().map(name -> subject(principal.tenant(), name)).orElse("");
         int limit = request.page().limit();
         Map<Integer, Topology.Peer> cells =
                 link.refresh().peers().stream()
@@ -159,6 +150,23 @@ final class AuditRoutes {
                                                 request.newest(),
                                                 limit)));
         return merge(all, positions, request.newest(), limit);
+    }
+
+    /** The id of the user with a name. Any other name can be that of a revoked token. */
+    private String subject(String tenant, String name) {
+        if (!Accounts.isName(name)) {
+            return name;
+        }
+        try (var now = core.store().snapshot()) {
+            Optional<Users.User> user = Users.find(now, tenant, name);
+            if (user.isEmpty() && Users.isTaken(now, tenant, name)) {
+                throw HedgerowException.of(
+                        Failure.NOT_FOUND,
+                        "The user '%s' was deleted, and the audit log has only its id: ask for that. The entry 'delete a user' has it"
+                                .formatted(name));
+            }
+            return user.map(Users.User::id).orElse(name);
+        }
     }
 
     private AuditEntry.Page merge(

@@ -11,6 +11,7 @@ import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
@@ -174,7 +175,14 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         } catch (KeySourceException e) {
             throw ProviderClient.unavailable(provider.issuer(), e);
         } catch (BadJOSEException | JOSEException e) {
-            throw invalid(String.valueOf(e.getMessage()));
+            throw invalid(
+                    e instanceof BadJWTException
+                                    && Collections.disjoint(audiences, claims.getAudience())
+                            ? "its audience must be %s, or for MCP %s"
+                                    .formatted(
+                                            provider.settings().audience().orElseThrow(),
+                                            provider.audienceOfMcp())
+                            : String.valueOf(e.getMessage()));
         }
     }
 

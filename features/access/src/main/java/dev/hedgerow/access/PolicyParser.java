@@ -42,35 +42,51 @@ final class PolicyParser {
     private static final Pattern WORD = Pattern.compile("[\\w.-]{1,64}");
     private static final Pattern NAMES = Pattern.compile("[\\w./*-]{1,100}");
 
+    /** What YAML takes for an alias or a mapping. */
+    private static final Pattern UNQUOTED = Pattern.compile("[\\[, ]\\*|\\{user}");
+
     private final Predicate<String> isUser;
+    private final Predicate<String> isTaken;
     private final List<Violation> problems = new ArrayList<>();
     private final Map<String, List<String>> groups = new TreeMap<>();
     private final Set<String> ids = new HashSet<>();
 
-    private PolicyParser(Predicate<String> isUser) {
+    private PolicyParser(Predicate<String> isUser, Predicate<String> isTaken) {
+        this.isTaken = isTaken;
         this.isUser = isUser;
     }
 
     /**
      * @param isUser whether a user has a name. So nobody gains a right by signing in under one.
+     * @param isTaken whether a user has or had it
      * @throws HedgerowException INVALID_REQUEST with the problems
      */
-    static Policy parse(String text, Predicate<String> isUser) {
+    static Policy parse(String text, Predicate<String> isUser, Predicate<String> isTaken) {
         if (text.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
             throw Call.invalid(
                     "A policy has at most %,d bytes: use the groups of an identity provider"
                             .formatted(BYTES_MAX));
         }
-        var parser = new PolicyParser(isUser);
+        var parser = new PolicyParser(isUser, isTaken);
         List<Policy.Rule> rules = List.of();
         try {
             rules =
                     new Compose(LoadSettings.builder().setMaxAliasesForCollections(0).build())
                             .composeString(text)
                             .map(parser::policy)
-                            .orElse(rules);
+                            .orElseThrow(() ->
+                                    Call.invalid(
+                                            "The policy is empty, and the old one stays. To remove all rules, apply 'rules: []'"));
         } catch (MarkedYamlEngineException e) {
-            parser.report(e.getProblemMark(), e.getProblem());
+            String line =
+                    e.getProblemMark()
+                            .flatMap(mark -> text.lines().skip(mark.getLine()).findFirst())
+                            .orElse("");
+            parser.report(
+                    e.getProblemMark(),
+                    UNQUOTED.matcher(line.replaceAll("\"[^\"]*\"|'[^']*'", "")).find()
+                            ? "YAML misreads a pattern with * or {user}: put it in quotes"
+                            : e.getProblem());
         } catch (YamlEngineException | StackOverflowError _) {
             parser.report(
                     Optional.empty(),
@@ -197,7 +213,10 @@ final class PolicyParser {
         expect(
                 Accounts.isName(name) && isUser.test(name),
                 node,
-                "there is no user '%s': create it, or let it sign in first".formatted(name));
+                Accounts.isName(name) && isTaken.test(name)
+                        ? "the user '%s' was deleted: remove the name".formatted(name)
+                        : "there is no user '%s': create it, or let it sign in first"
+                                .formatted(name));
         return name;
     }
 
@@ -208,6 +227,12 @@ final class PolicyParser {
                                 NAMES.matcher(text(each).replace(Policy.USER, "u")).matches(),
                                 each,
                                 "a pattern has 1 to 100 characters of a name, * and {user}"))
+                .filter(each ->
+                        expect(
+                                !text(each).endsWith("/"),
+                                each,
+                                "'%1$s' is not read as a prefix: write '%1$s*'"
+                                        .formatted(text(each))))
                 .map(this::text)
                 .toList();
     }

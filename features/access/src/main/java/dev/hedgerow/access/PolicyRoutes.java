@@ -2,6 +2,8 @@ package dev.hedgerow.access;
 
 import dev.hedgerow.api.AccessPolicy;
 import dev.hedgerow.api.UserEndpoints;
+import dev.hedgerow.cells.Cell;
+import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
@@ -12,27 +14,58 @@ import dev.hedgerow.core.Policies;
 import dev.hedgerow.core.Policy;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.Users;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows, replaces and explains the policy of a tenant. */
 record PolicyRoutes(Core core) {
     private static final String MANAGE = "manage the policy";
+    private static final int VERSIONS_KEPT = 100;
+    private static final int NEAREST_MAX = 3;
+
+    /** Less than the audit log keeps of a text. */
+    private static final int SUMMARY_MAX = 280;
+
+    /** An explanation comes from the cell of its graph, which has no rows of users. */
+    private static final CellLink.Method<Name, Boolean> IS_DISABLED =
+            new CellLink.Method<>("user.is-disabled", Name.class, Boolean.class);
+
+    private record Name(String tenant, String user) {}
+
+    PolicyRoutes {
+        core.locator()
+                .link()
+                .serve(
+                        IS_DISABLED,
+                        name ->
+                                core.store()
+                                        .transact(tx -> Users.find(tx, name.tenant(), name.user()))
+                                        .filter(Users.User::isDisabled)
+                                        .isPresent());
+    }
 
     List<Route> routes() {
         return List.of(
-                Route.of(UserEndpoints.SHOW_POLICY, (call, _) -> show(call.principal()))
+                Route.of(
+                                UserEndpoints.SHOW_POLICY,
+                                (call, request) -> show(call.principal(), request.version()))
                         .needs(Privilege.ADMINISTER, MANAGE),
                 Route.of(UserEndpoints.APPLY_POLICY, this::apply)
                         .needs(Privilege.ADMINISTER, MANAGE)
@@ -50,10 +83,30 @@ record PolicyRoutes(Core core) {
         }
     }
 
-    private AccessPolicy show(Principal principal) {
+    /** The text of a version that was replaced. */
+    private static Key replaced(String tenant, long version) {
+        return Accounts.SERVICE.key("policy-replaced", tenant, version);
+    }
+
+    private AccessPolicy show(Principal principal, Optional<Long> wanted) {
         Policies.Stored stored = present(principal);
-        return new AccessPolicy(
-                stored.version(), stored.text(), Optional.empty(), Optional.empty());
+        long version = wanted.orElse(stored.version());
+        String text =
+                version == stored.version()
+                        ? stored.text()
+                        : core.store()
+                                .transact(tx -> tx.get(replaced(principal.tenant(), version)))
+                                .orElseThrow(() ->
+                                        HedgerowException.of(
+                                                Failure.NOT_FOUND,
+                                                "There is no version %d of the policy: the present one is %d, and the last %d are kept"
+                                                        .formatted(
+                                                                version,
+                                                                stored.version(),
+                                                                VERSIONS_KEPT)))
+                                .tuple()
+                                .string(0);
+        return new AccessPolicy(version, text, Optional.empty(), Optional.empty());
     }
 
     private AccessPolicy apply(Call call, AccessPolicy.ApplyPolicy body) {
@@ -65,7 +118,8 @@ record PolicyRoutes(Core core) {
             policy =
                     PolicyParser.parse(
                             body.text(),
-                            name -> Users.find(now, principal.tenant(), name).isPresent());
+                            name -> Users.find(now, principal.tenant(), name).isPresent(),
+                            name -> Users.isTaken(now, principal.tenant(), name));
         }
         Optional<List<String>> changes = Optional.of(changes(old.policy(), policy));
         if (body.preview().orElse(false)) {
@@ -79,15 +133,7 @@ record PolicyRoutes(Core core) {
                                 call.key(),
                                 "policy " + body,
                                 tx -> {
-                                    long next =
-                                            requireVersion(
-                                                            Policies.read(tx, principal.tenant()),
-                                                            body)
-                                                    + 1;
-                                    Policies.put(
-                                            tx,
-                                            principal.tenant(),
-                                            new Policies.Stored(next, body.text(), policy));
+                                    long next = replace(tx, principal.tenant(), body, policy);
                                     core.audit()
                                             .record(
                                                     tx,
@@ -95,7 +141,7 @@ record PolicyRoutes(Core core) {
                                                     "apply a policy",
                                                     "",
                                                     "version " + next,
-                                                    String.join(", ", changes.get()));
+                                                    summary(changes.get()));
                                     return Long.toString(next);
                                 })
                         .text();
@@ -105,6 +151,31 @@ record PolicyRoutes(Core core) {
                 changes,
                 Optional.of(core.accessTokens().confirmRevocations())
                         .filter(nodes -> !nodes.isEmpty()));
+    }
+
+    /** Returns the new version. */
+    private static long replace(
+            Transaction tx, String tenant, AccessPolicy.ApplyPolicy body, Policy policy) {
+        Policies.Stored old = Policies.read(tx, tenant);
+        long next = requireVersion(old, body) + 1;
+        tx.put(replaced(tenant, old.version()), Tuple.of(old.text()));
+        tx.delete(replaced(tenant, next - VERSIONS_KEPT));
+        Policies.put(tx, tenant, new Policies.Stored(next, body.text(), policy));
+        return next;
+    }
+
+    private static String summary(List<String> changes) {
+        String all =
+                "%d change%s: %s"
+                        .formatted(
+                                changes.size(),
+                                changes.size() == 1 ? "" : "s",
+                                String.join(", ", changes));
+        return changes.isEmpty()
+                ? "no change"
+                : all.length() <= SUMMARY_MAX
+                        ? all
+                        : all.substring(0, all.lastIndexOf(", ", SUMMARY_MAX)) + ", …";
     }
 
     private static long requireVersion(Policies.Stored present, AccessPolicy.ApplyPolicy body) {
@@ -161,19 +232,47 @@ record PolicyRoutes(Core core) {
                         .formatted(user.actor(), request.action(), request.graph(), branch);
         Optional<String> rule = Permissions.rule(user, needed, request.graph(), branch);
         if (rule.isEmpty()) {
-            List<String> own = user.grants().stream().map(Grant::rule).toList();
+
             return new AccessPolicy.Explanation(
                     false,
                     rule,
                     "No rule gives %s. %s"
-                            .formatted(
-                                    what,
-                                    own.isEmpty()
-                                            ? "None holds for this user, or the user is disabled."
-                                            : "Those that hold for this user: %.500s."
-                                                    .formatted(String.join(", ", own))));
+                            .formatted(what, nearest(user, needed, request.graph(), branch)));
         }
         return withProtection(user, needed, request.graph(), branch, rule, what);
+    }
+
+    /** The rules of a user that miss a request by the least: first by branch, then by action. */
+    private String nearest(Principal user, Privilege needed, String graph, String branch) {
+        if (user.grants().isEmpty()) {
+            return core.locator()
+                            .link()
+                            .call(Cell.CONTROL, IS_DISABLED, new Name(user.tenant(), user.actor()))
+                    ? "The user is disabled."
+                    : "None holds for this user.";
+        }
+        return user.grants().stream()
+                .sorted(
+                        Comparator.comparing((Grant each) -> !each.includesName(graph))
+                                .thenComparing(each -> !each.has(needed))
+                                .thenComparing(each -> !each.includesBranch(branch)))
+                .limit(NEAREST_MAX)
+                .map(each ->
+                        "'%s' allows %s on %.200s%s"
+                                .formatted(
+                                        each.rule(),
+                                        each.privileges().stream()
+                                                .sorted()
+                                                .map(ResponseFormats::word)
+                                                .collect(Collectors.joining(", ")),
+                                        String.join(", ", each.graphs()),
+                                        each.hasAllBranches()
+                                                ? ""
+                                                : ", only the branches %.200s"
+                                                        .formatted(
+                                                                String.join(
+                                                                        ", ", each.branches()))))
+                .collect(Collectors.joining("; ", "The nearest: ", "."));
     }
 
     private AccessPolicy.Explanation withProtection(

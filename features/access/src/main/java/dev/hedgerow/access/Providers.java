@@ -67,6 +67,11 @@ final class Providers {
             return settings.publicUrl() + "/mcp";
         }
 
+        String summary() {
+            return "%s, client %s, audience %s"
+                    .formatted(issuer(), settings.clientId(), settings.audience().orElseThrow());
+        }
+
         URI callback() {
             return URI.create(settings.publicUrl() + SignIns.CALLBACK);
         }
@@ -181,7 +186,7 @@ final class Providers {
                                                     MANAGE,
                                                     "",
                                                     provider.tenant(),
-                                                    provider.issuer());
+                                                    provider.summary());
                                     return "";
                                 });
         keys.invalidate(provider.keys());
@@ -218,12 +223,15 @@ final class Providers {
                     OIDCProviderMetadata.parse(
                             client.retrieveResource(OIDCProviderMetadata.resolveURL(issuer))
                                     .getContent());
-            if (!found.getIssuer().equals(issuer)
-                    || found.getAuthorizationEndpointURI() == null
+            if (!found.getIssuer().equals(issuer)) {
+                throw Call.invalid(
+                        "The provider calls itself '%.200s', not '%s': give exactly that issuer"
+                                .formatted(found.getIssuer(), issuer));
+            }
+            if (found.getAuthorizationEndpointURI() == null
                     || found.getTokenEndpointURI() == null) {
                 throw Call.invalid(
-                        "The provider calls itself %.200s, or lacks the authorization code flow"
-                                .formatted(found.getIssuer()));
+                        "The provider %s lacks the authorization code flow".formatted(issuer));
             }
             // its keys can be on another host, which must be allowed too
             var _ = client.retrieveResource(found.getJWKSetURI().toURL());

@@ -451,10 +451,15 @@ final class TokenUseCases {
                                         Principal.Kind.DELEGATE, id, principal.actor(), List.of()));
         if (owner.isEmpty()) {
             authorizer.checkTenant(principal, Privilege.ADMINISTER, "create tokens");
-        } else if (requested.valid().filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0).isEmpty()
-                || requested.right() == AccessLevel.ADMINISTER) {
+        } else if (requested.right() == AccessLevel.ADMINISTER) {
             throw invalid(
-                    "The token of a user reads or writes, and is valid for at most %d days: give that time, as in --valid 30d"
+                    "The token of a user cannot administer: give it the right read or write. An administrator can add --ownerless");
+        } else if (requested
+                .valid()
+                .filter(time -> time.compareTo(OWNED_VALID_MAX) <= 0)
+                .isEmpty()) {
+            throw invalid(
+                    "The token of a user is valid for at most %d days: give that time, as in --valid 30d"
                             .formatted(OWNED_VALID_MAX.toDays()));
         }
         return owner;

@@ -38,7 +38,8 @@ final class UserRoutes {
                 SignIns.CHANGE_USER,
                 request -> {
                     boolean hasChanged =
-                            change(request.principal(), request.command(), Optional.empty());
+                            !change(request.principal(), request.command(), Optional.empty())
+                                    .isEmpty();
                     var _ = core.accessTokens().confirmRevocations();
                     return hasChanged;
                 });
@@ -101,13 +102,14 @@ final class UserRoutes {
 
     private Changed answer(
             Call call, Verb verb, String name, List<String> passwords, Optional<Boolean> disabled) {
-        var _ =
+        String id =
                 change(
                         call.principal(),
                         new ChangeUser(verb, name, false, passwords, disabled),
                         call.key());
         return new Changed(
                 name,
+                id,
                 Optional.of(core.accessTokens().confirmRevocations())
                         .filter(nodes -> !nodes.isEmpty()));
     }
@@ -132,7 +134,8 @@ final class UserRoutes {
         }
     }
 
-    private boolean change(Principal principal, ChangeUser command, Optional<String> key) {
+    /** Returns the id of the user; empty if an optional command had nothing to do. */
+    private String change(Principal principal, ChangeUser command, Optional<String> key) {
         if (command.verb() == Verb.ALTER_OWN) {
             return changeOwn(principal, command.passwords());
         }
@@ -146,17 +149,12 @@ final class UserRoutes {
                 command.passwords().stream().findAny().map(accounts.passwords()::hash);
         // the receipt of a key must not help to guess the password
         String act = "%s %s %s".formatted(command, password.isPresent(), command.isSuspended());
-        return Boolean.parseBoolean(
-                core.once()
-                        .execute(
-                                principal,
-                                key,
-                                act,
-                                tx -> Boolean.toString(change(tx, principal, command, password)))
-                        .text());
+        return core.once()
+                .execute(principal, key, act, tx -> change(tx, principal, command, password))
+                .text();
     }
 
-    private boolean change(
+    private String change(
             Transaction tx, Principal principal, ChangeUser command, Optional<Tuple> password) {
         String tenant = principal.tenant();
         Optional<User> found =
@@ -167,7 +165,7 @@ final class UserRoutes {
                 command.verb() == Verb.CREATE
                         || (command.verb() == Verb.REPLACE && found.isEmpty());
         if (command.isOptional() && found.isPresent() == creates) {
-            return false;
+            return "";
         }
         User user =
                 creates
@@ -204,10 +202,10 @@ final class UserRoutes {
                         "",
                         user.id(),
                         password.isPresent() ? "a new password" : "");
-        return true;
+        return user.id();
     }
 
-    private boolean changeOwn(Principal principal, List<String> passwords) {
+    private String changeOwn(Principal principal, List<String> passwords) {
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
@@ -234,7 +232,7 @@ final class UserRoutes {
                                     "",
                                     user.id(),
                                     "a new password");
-                    return true;
+                    return user.id();
                 });
     }
 

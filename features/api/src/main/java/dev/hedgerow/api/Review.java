@@ -47,11 +47,16 @@ public record Review(
         Optional<String> notAutomatic,
         Optional<Approvals> approvals) {
     /**
-     * Who has approved what would be merged now.
+     * Who has approved what would be merged now, or what was merged.
      *
      * @param needed by the target branch
+     * @param overridden whether an administrator has merged it with fewer
      */
-    public record Approvals(int needed, List<String> users) {}
+    public record Approvals(int needed, List<String> users, boolean overridden) {
+        public Approvals(int needed, List<String> users) {
+            this(needed, users, false);
+        }
+    }
 
     /**
      * A request to approve a review. Another commit or decision voids the approval.

@@ -61,9 +61,10 @@ public record User(
     /**
      * A user after a change.
      *
+     * @param id by which the audit log finds its entries, also after its deletion
      * @param unconfirmed nodes that did not confirm the change. It holds for them after {@code
      *     registry-grace} at the latest.
      */
     @SchemaName("ChangedUser")
-    public record Changed(String name, Optional<List<String>> unconfirmed) {}
+    public record Changed(String name, String id, Optional<List<String>> unconfirmed) {}
 }

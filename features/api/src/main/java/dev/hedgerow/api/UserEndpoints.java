@@ -56,8 +56,15 @@ public interface UserEndpoints {
                     .withoutToken();
 
     /** Shows the tenant's policy. */
-    Endpoint<NoParameters, AccessPolicy> SHOW_POLICY =
-            Endpoint.get("/v1/policy", NoParameters.class, AccessPolicy.class);
+    Endpoint<ShowPolicyRequest, AccessPolicy> SHOW_POLICY =
+            Endpoint.get("/v1/policy", ShowPolicyRequest.class, AccessPolicy.class);
+
+    /**
+     * Names a version of the policy.
+     *
+     * @param version one of the last 100; default: the present one
+     */
+    record ShowPolicyRequest(Optional<Long> version) {}
 
     /** Replaces the policy. One with errors is refused with their lines, and the old one stays. */
     Endpoint<AccessPolicy.ApplyPolicy, AccessPolicy> APPLY_POLICY =
@@ -118,6 +125,7 @@ public interface UserEndpoints {
      *
      * @param since a time in ISO 8601
      * @param user the name of a user or a token, or the id of a user
+     * @param graph the name that it had, or a pattern such as {@code cust/*}
      * @param newest whether the newest comes first
      * @param page its position is the {@code cursor} of the page before
      */

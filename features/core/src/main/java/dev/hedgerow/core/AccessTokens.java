@@ -215,7 +215,7 @@ public final class AccessTokens {
                                     unauthenticated(
                                             isJwt(secret)
                                                     ? "The session of this JWT has ended; sign in again"
-                                                    : "The access token is not known here; send the one in the node's data directory, or ask for one"));
+                                                    : "The access token is not known here. Sign in again, ask for a token, or as the administrator send the one in the node's data directory"));
             if (hasExpired(token)) {
                 throw expired(
                         "The access token %s expired at %s; ask for another one"

@@ -1,9 +1,11 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What a request needs, to explain why no grant allows it.
@@ -13,6 +15,8 @@ import java.util.Optional;
  * @param branch the same
  */
 record Refusal(Privilege needed, String what, String graph, String branch) {
+    private static final int BRANCHES_NAMED = 10;
+
     /**
      * @param token its grant, if that is the obstacle
      */
@@ -28,8 +32,9 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                                     : " on " + graph + (branch.isEmpty() ? "" : "@" + branch);
             return of(
                     principal,
-                    "%s may not %s: no rule of the policy gives %s '%s'%s. 'hedgerow token self' shows the grants, and an administrator can add one"
-                            .formatted(principal.actor(), what, user, word, place),
+                    "%s may not %s: no rule of the policy gives %s '%s'%s. %s"
+                            .formatted(
+                                    principal.actor(), what, user, word, place, advice(principal)),
                     "needs",
                     word);
         }
@@ -74,6 +79,22 @@ record Refusal(Privilege needed, String what, String graph, String branch) {
                             "branch",
                             branch);
         };
+    }
+
+    private String advice(Principal user) {
+        String allowed =
+                user.grants().stream()
+                        .filter(grant -> grant.has(needed) && grant.includesName(graph))
+                        .flatMap(grant -> grant.branches().stream())
+                        .distinct()
+                        .limit(BRANCHES_NAMED)
+                        .collect(Collectors.joining(", "));
+        if (branch.isEmpty() || allowed.isEmpty()) {
+            return "'hedgerow token self' shows the grants, and an administrator can add one";
+        }
+        return needed == Privilege.WRITE && what.equals(MergeRequest.Source.BRANCH.verb())
+                ? "Ask for the merge with 'hedgerow review open'"
+                : "The rules give it on the branches " + allowed;
     }
 
     private static HedgerowException of(

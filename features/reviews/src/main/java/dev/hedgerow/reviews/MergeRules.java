@@ -13,6 +13,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.MergeUseCases.Effect;
 import dev.hedgerow.reviews.ReviewUseCases.Decision;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.store.Transaction;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -99,11 +100,11 @@ final class MergeRules {
     private static HedgerowException unseen(Review review, String what, String field) {
         return HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
-                "The review %s %s; nothing was merged. Read it again, and send %s: 'hedgerow review show' prints the command"
+                "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command to use. In the API, send %s"
                         .formatted(review.id(), what, field));
     }
 
-    /** The request with its entry in the audit log. */
+    /** The request with its entry in the audit log, and the note of its approvals. */
     static MergeRequest audited(
             Core core,
             Principal principal,
@@ -114,6 +115,7 @@ final class MergeRules {
         String action = effect.failedChecks().isEmpty() ? "merge a review" : "override checks";
         return request.inCommit(
                 request.inCommit()
+                        .andThen(tx -> keepApprovals(core, tx, graph, review, effect))
                         .andThen(tx ->
                                 core.audit()
                                         .record(
@@ -123,6 +125,15 @@ final class MergeRules {
                                                 graph.entry().name(),
                                                 review.id(),
                                                 effect.from().toString())));
+    }
+
+    private static void keepApprovals(
+            Core core, Transaction tx, Graph graph, Review review, Effect effect) {
+        String decisions =
+                ReviewStore.digest(ReviewStore.decisions(tx.snapshot(), graph.id(), review.id()));
+        new Approvals(core)
+                .view(tx.snapshot(), graph, review, effect.from(), decisions)
+                .ifPresent(had -> ReviewNotes.putMerged(tx, graph.id(), review.id(), had));
     }
 
     /** Passes if the caller has seen the head of the source, and may merge. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.database.host.TextEraser;
@@ -174,6 +175,23 @@ final class ReviewNotes {
             Transaction tx, String kind, GraphId graph, String name, Optional<Tuple> value) {
         Key key = SERVICE.key(kind, graph.value(), name);
         value.ifPresentOrElse(row -> tx.put(key, row), () -> tx.delete(key));
+    }
+
+    /** Keeps the approvals that a merge had: grants and protection can change later. */
+    static void putMerged(Transaction tx, GraphId graph, String review, Review.Approvals had) {
+        tx.put(
+                SERVICE.key(APPROVALS, graph.value(), review, "merged"),
+                Tuple.of(had.needed(), Tuple.ofAll(had.users())));
+    }
+
+    static Optional<Review.Approvals> merged(Reader reader, GraphId graph, String review) {
+        return reader.get(SERVICE.key(APPROVALS, graph.value(), review, "merged"))
+                .map(Reader.Entry::tuple)
+                .map(row ->
+                        new Review.Approvals(
+                                (int) row.number(0),
+                                row.tuple(1).elements().stream().map(String::valueOf).toList(),
+                                row.tuple(1).size() < row.number(0)));
     }
 
     /** Numbers of changed rows, and of the deleted ones among them. */

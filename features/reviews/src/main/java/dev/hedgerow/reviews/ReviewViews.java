@@ -58,7 +58,9 @@ final class ReviewViews {
                 review.state().isOpen()
                         ? ReviewNotes.notAutomatic(now, graph.id(), review.id())
                         : Optional.empty(),
-                approvals);
+                isWhole && review.state() == ReviewUseCases.State.MERGED
+                        ? ReviewNotes.merged(now, graph.id(), review.id())
+                        : approvals);
     }
 
     /**

@@ -40,12 +40,16 @@ public final class AuditCommand {
                             paramLabel = "TIME",
                             description = "Such as 12h, 30d or 2030-01-31; default: all")
                     Optional<String> since,
-            @Option(names = "--user", paramLabel = "NAME", description = "Only this user or token")
+            @Option(
+                            names = "--user",
+                            paramLabel = "NAME",
+                            description = "Only this user or token; for a deleted user, its id")
                     Optional<String> user,
             @Option(
                             names = "--graph",
                             paramLabel = "NAME",
-                            description = "Only the graph that had this name")
+                            description =
+                                    "Only the graph that had this name, or a pattern such as 'cust/*'")
                     Optional<String> graph,
             @Option(
                             names = "--after",
@@ -65,11 +69,21 @@ public final class AuditCommand {
                                         .toString());
         Optional<String> cursor = after;
         Optional<List<String>> silent = Optional.empty();
+        boolean mayBeMisspelt = user.isPresent() && after.isEmpty();
         while (true) {
             var next = new PageRequest(PageRequest.LIMIT_MAX, cursor);
             var request = new UserEndpoints.ListAuditRequest(from, user, graph, false, next);
             AuditEntry.Page page = session.node().call(UserEndpoints.LIST_AUDIT, request);
             print(page);
+            mayBeMisspelt &= page.entries().isEmpty();
+            if (mayBeMisspelt && !page.more()) {
+                mayBeMisspelt = false;
+                session.terminal()
+                        .err()
+                        .printf(
+                                "No entry of a user or token '%s' matches. 'hedgerow user list' and 'hedgerow token list' have the names.%n",
+                                user.orElseThrow());
+            }
             cursor = Optional.of(page.cursor()).filter(text -> !text.isEmpty());
             if (!page.silentCells().equals(silent)) {
                 silent = page.silentCells();

@@ -17,6 +17,7 @@ final class PasswordPrompt {
             Optional.ofNullable(System.console()).filter(Console::isTerminal);
     private final BufferedReader lines =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    private boolean hasRead;
 
     String read(String title) throws IOException {
         Optional<String> typed =
@@ -24,8 +25,14 @@ final class PasswordPrompt {
                         ? Optional.ofNullable(lines.readLine())
                         : Optional.ofNullable(console.get().readPassword("%s: ", title))
                                 .map(String::new);
-        return typed.orElseThrow(
-                () -> UsageErrors.of("Type the password, or send it as a line on standard input"));
+        if (typed.isEmpty()) {
+            throw UsageErrors.of(
+                    hasRead && console.isEmpty()
+                            ? "Standard input needs two lines: the present password, then the new one"
+                            : "Type the password, or send it as a line on standard input");
+        }
+        hasRead = true;
+        return typed.get();
     }
 
     String readNew() throws IOException {

@@ -4,8 +4,10 @@ import dev.hedgerow.api.User;
 import dev.hedgerow.api.UserEndpoints;
 import dev.hedgerow.cli.session.PlainCommand;
 import dev.hedgerow.cli.session.Session;
+import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +26,27 @@ public final class UserCommands implements PlainCommand.Group {
     @Override
     public List<PlainCommand> plainCommands() {
         return List.of(
-                PlainCommand.of("list", UserEndpoints.LIST_USERS, "List the users")
+                PlainCommand.of(
+                                "list",
+                                UserEndpoints.LIST_USERS,
+                                "List the users",
+                                "The last sign-in is updated once a day.")
                         .listing(User.Page::users, UserCommands::table, "There are no users."),
                 PlainCommand.of(
                                 "delete",
                                 UserEndpoints.DELETE_USER,
                                 "Delete a user; the name is never used again")
-                        .then(user -> changed("Deleted", user)));
+                        .then(this::deleted));
+    }
+
+    private int deleted(User.Changed user) {
+        session.warnOfUnconfirmed(user.unconfirmed());
+        return session.answer(
+                user,
+                _ ->
+                        session.print(
+                                "Deleted the user %s. Remove the name from the policy. 'hedgerow audit --user %s' finds its entries."
+                                        .formatted(user.name(), user.id())));
     }
 
     private static Table table(List<User> users) {
@@ -71,7 +87,7 @@ public final class UserCommands implements PlainCommand.Group {
         return changed(
                 "Changed the password, and ended the sessions, of",
                 name.isPresent()
-                        ? change(name.get(), Optional.of(prompt.readNew()), Optional.empty())
+                        ? reset(name.get(), prompt.readNew())
                         : session.node()
                                 .call(
                                         UserEndpoints.CHANGE_PASSWORD,
@@ -90,6 +106,17 @@ public final class UserCommands implements PlainCommand.Group {
     @Command(name = "enable", description = "Let a disabled user sign in again")
     int enable(@Parameters(paramLabel = "NAME") String name) {
         return changed("Enabled", change(name, Optional.empty(), Optional.of(false)));
+    }
+
+    private User.Changed reset(String name, String password) {
+        try {
+            return change(name, Optional.of(password), Optional.empty());
+        } catch (ClientException e) {
+            // a refusal names its caller
+            throw name.equals(e.context().get("actor"))
+                    ? UsageErrors.of("To change your own password, leave out the name")
+                    : e;
+        }
     }
 
     private User.Changed change(

@@ -69,7 +69,12 @@ public final class BranchCommands {
                     branch.parent().orElse(""),
                     branch.forkedAt().orElse(""),
                     TextFormat.moment(branch.createdAt()),
-                    branch.allowSelfMerge() ? "yes, self-merge" : branch.isProtected() ? "yes" : "",
+                    (branch.allowSelfMerge()
+                                    ? "yes, self-merge"
+                                    : branch.isProtected() ? "yes" : "")
+                            + (branch.approvals() == 0
+                                    ? ""
+                                    : ", " + TextFormat.plural(branch.approvals(), "approval")),
                     Stream.of(
                                     TextFormat.moment(branch.expiresAt()),
                                     branch.deleteOnMerge() ? "with its merge" : "")

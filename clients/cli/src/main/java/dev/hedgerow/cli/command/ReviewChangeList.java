@@ -159,4 +159,15 @@ record ReviewChangeList(Session session, String graph, String review) {
                 conflicts.next().isPresent(),
                 conflicts.next());
     }
+
+    static String describe(Review.Approvals approvals) {
+        return "It has %d of %s%s%s"
+                .formatted(
+                        approvals.users().size(),
+                        TextFormat.plural(approvals.needed(), "needed approval"),
+                        approvals.users().isEmpty()
+                                ? ""
+                                : ": " + String.join(", ", approvals.users()),
+                        approvals.overridden() ? ". An administrator has overridden the rule" : "");
+    }
 }

@@ -54,7 +54,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                                         .formatted(
                                                 r.id(),
                                                 r.approvals()
-                                                        .map(ReviewCommands::describe)
+                                                        .map(ReviewChangeList::describe)
                                                         .orElse(""))
                                         .strip()),
                 PlainCommand.of(
@@ -136,6 +136,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     review,
                     ended -> {
                         print(ended);
+                        ended.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
                         ended.merged()
                                 .ifPresent(_ ->
                                         new ReviewChangeList(session, ended.graph(), id)
@@ -166,7 +167,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                         () -> changes.printFirst(groups));
         printDecisions(conflicts);
         printChecks(effect);
-        review.approvals().map(ReviewCommands::describe).ifPresent(session::print);
+        review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
         if (conflicts.conflicts().stream()
                 .anyMatch(each ->
                         each.decision().isEmpty()
@@ -179,16 +180,6 @@ public final class ReviewCommands implements PlainCommand.Group {
             session.print(nextStep(review, effect));
         }
         return 0;
-    }
-
-    private static String describe(Review.Approvals approvals) {
-        return "It has %d of %s%s"
-                .formatted(
-                        approvals.users().size(),
-                        TextFormat.plural(approvals.needed(), "needed approval"),
-                        approvals.users().isEmpty()
-                                ? ""
-                                : ": " + String.join(", ", approvals.users()));
     }
 
     private void printChecks(Review.Effect effect) {

@@ -110,11 +110,7 @@ public final class TokenCommands implements PlainCommand.Group {
                 .err()
                 .println(
                         "Created %s for %s, to %s %s. It is shown only now: keep it safe."
-                                .formatted(
-                                        token.id(),
-                                        token.name(),
-                                        token.right(),
-                                        scope(token.graphs(), token.branches(), token.queries())));
+                                .formatted(token.id(), token.name(), token.right(), scope(token)));
     }
 
     private void printAll(Token.Page page) {
@@ -124,7 +120,7 @@ public final class TokenCommands implements PlainCommand.Group {
                     token.id(),
                     token.name(),
                     token.right(),
-                    scope(token.graphs(), token.branches(), token.queries()),
+                    scope(token),
                     token.issuer(),
                     TextFormat.moment(Optional.of(token.createdAt())),
                     token.expiresAt().isEmpty() ? "never" : TextFormat.moment(token.expiresAt()));
@@ -178,6 +174,13 @@ public final class TokenCommands implements PlainCommand.Group {
                         self.tenant(),
                         self.right(),
                         scope(self.graphs(), self.branches(), self.queries()));
+    }
+
+    private static String scope(Token token) {
+        return scope(token.graphs(), token.branches(), token.queries())
+                + (token.name().startsWith(token.issuer() + " via ")
+                        ? ", within the grants of its owner"
+                        : "");
     }
 
     static String scope(

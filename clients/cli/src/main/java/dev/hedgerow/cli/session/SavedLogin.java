@@ -135,7 +135,7 @@ public record SavedLogin(String url, String token, long expires, Optional<Refres
         return request.send();
     }
 
-    private static HedgerowException ended(String url) {
+    static HedgerowException ended(String url) {
         return HedgerowException.of(
                 Failure.UNAUTHENTICATED,
                 "Your sign-in has ended: use 'hedgerow login %s' again, or 'hedgerow logout'"

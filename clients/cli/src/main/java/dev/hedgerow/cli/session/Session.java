@@ -3,6 +3,7 @@ package dev.hedgerow.cli.session;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.ManagedNode;
 import dev.hedgerow.kernel.Environment;
@@ -30,6 +31,9 @@ public final class Session {
     private @Nullable Address address;
     private @Nullable HedgerowClient node;
     private @Nullable ManagedNode managed;
+
+    /** The URL of the saved login, once {@link #node} uses it. */
+    private Optional<String> signedIn = Optional.empty();
 
     public Session(
             Options options,
@@ -70,11 +74,22 @@ public final class Session {
 
     private HedgerowClient connect() {
         HedgerowClient client = HedgerowClient.connect(address(), world, RETRY_TIMEOUT);
-        return login().map(url ->
+        signedIn = login();
+        return signedIn.map(url ->
                         client.withTokens(() ->
                                 SavedLogin.token(
                                         SavedLogin.file(this), url, world.clock().instant())))
                 .orElse(client);
+    }
+
+    /** A node cannot tell an ended session from an unknown token, but this command can. */
+    public Exception explained(Exception failure) {
+        return signedIn.isPresent()
+                        && failure instanceof ClientException e
+                        && e.code().equals(Failure.UNAUTHENTICATED.code())
+                        && !"password".equals(e.context().get("credential"))
+                ? SavedLogin.ended(signedIn.get())
+                : failure;
     }
 
     /** The node of {@code hedgerow login}, unless the command names a token or another node. */

@@ -61,7 +61,17 @@ public record Login(
     }
 
     /** The same with the session for its {@link #password}. */
-    Login inSession(String secret) {
+    Login inSession(SignIns signIns) {
+        String secret;
+        try {
+            secret = signIns.shared(password().orElseThrow());
+        } catch (HedgerowException e) {
+            // only here does one field take both
+            throw e.failure() == Failure.UNAUTHENTICATED
+                    ? HedgerowException.of(
+                            e.failure(), e.getMessage() + ". An access token begins with hg_")
+                    : e;
+        }
         return new Login(
                 user.contains(":") ? user.substring(user.indexOf(':') + 1) : "",
                 secret,

@@ -295,8 +295,7 @@ public final class Session implements Runnable {
     }
 
     private Optional<Login> inSession() {
-        return password.map(given ->
-                given.inSession(context.core().signIns().shared(given.password().orElseThrow())));
+        return password.map(given -> given.inSession(context.core().signIns()));
     }
 
     private Principal principal(Login user) {

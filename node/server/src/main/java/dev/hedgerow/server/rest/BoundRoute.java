@@ -68,6 +68,10 @@ final class BoundRoute {
                     Parameters.integer(
                             part.name(), text, range.min(), range.max(), range.byDefault()));
         }
+        if (part.type() == Long.class) {
+            return text.map(
+                    _ -> (long) Parameters.integer(part.name(), text, 0, Integer.MAX_VALUE, 0));
+        }
         if (!part.isOptional() && Parameters.nonEmpty(text).isEmpty()) {
             throw Call.invalid("The request needs the query parameter '%s'".formatted(part.name()));
         }

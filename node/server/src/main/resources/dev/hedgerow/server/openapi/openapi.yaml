@@ -1830,6 +1830,8 @@ paths:
       tags: [User]
       operationId: showPolicy
       description: "Shows the tenant's policy."
+      parameters:
+        - {name: version, in: query, description: "One of the last 100; default: the present one", schema: {type: integer}}
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/AccessPolicy"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -1895,7 +1897,7 @@ paths:
       parameters:
         - {name: since, in: query, description: "A time in ISO 8601", schema: {type: string}}
         - {name: user, in: query, description: "The name of a user or a token, or the id of a user", schema: {type: string}}
-        - {name: graph, in: query, schema: {type: string}}
+        - {name: graph, in: query, description: "The name that it had, or a pattern such as `cust/*`", schema: {type: string}}
         - {name: newest, in: query, description: "Whether the newest comes first", schema: {type: boolean, default: false}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
@@ -2184,12 +2186,13 @@ components:
         ifVersion: {type: integer, description: "Fails unless the present policy has this version"}
       additionalProperties: false
     Approvals:
-      description: "Who has approved what would be merged now."
+      description: "Who has approved what would be merged now, or what was merged."
       type: object
-      required: [needed, users]
+      required: [needed, users, overridden]
       properties:
         needed: {type: integer, description: "By the target branch"}
         users: {type: array, items: {type: string}}
+        overridden: {type: boolean, description: "Whether an administrator has merged it with fewer"}
     ApproveReview:
       description: "A request to approve a review. Another commit or decision voids the approval."
       type: object
@@ -2507,9 +2510,10 @@ components:
     ChangedUser:
       description: "A user after a change."
       type: object
-      required: [name]
+      required: [name, id]
       properties:
         name: {type: string}
+        id: {type: string, description: "By which the audit log finds its entries, also after its deletion"}
         unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest."}
     CheckQuery:
       description: "A request to check a query without running it."

@@ -473,7 +473,7 @@ rules:
                                         server.token(),
                                         "POST",
                                         "/v1/policy",
-                                        Map.of("text", "", "ifVersion", 0))
+                                        Map.of("text", "rules: []", "ifVersion", 0))
                                 .code())
                 .isEqualTo("precondition_failed");
         assertThat(
@@ -481,7 +481,7 @@ rules:
                                         server.token(),
                                         "POST",
                                         "/v1/policy",
-                                        Map.of("text", "", "preview", true))
+                                        Map.of("text", "rules: []", "preview", true))
                                 .body())
                 .contains("removes the rule a");
         assertThat(server.get("/v1/policy").text("text")).isEqualTo(good);
