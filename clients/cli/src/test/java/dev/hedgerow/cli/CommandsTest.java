@@ -95,6 +95,17 @@ class CommandsTest {
     }
 
     @Test
+    void deletionOfAUserPrintsItsIdAndAnEmptyAuditLogIsNotSilent() {
+        node.answers("/v1/users/mia", "{\"name\": \"mia\", \"id\": \"us_1\"}");
+        node.answers("/v1/audit", "{\"entries\": [], \"cursor\": \"\", \"more\": false}");
+
+        assertThat(run("user", "delete", "mia")).isZero();
+        assertThat(out()).contains("hedgerow audit --user us_1");
+        assertThat(run("audit", "--user", "mai")).isZero();
+        assertThat(err()).contains("No entry of a user or token 'mai'");
+    }
+
+    @Test
     void failureAsJsonHasCodeAndPlaces() {
         node.status(404);
         node.answers(

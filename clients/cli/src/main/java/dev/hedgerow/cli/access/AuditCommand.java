@@ -67,6 +67,16 @@ public final class AuditCommand {
                                 : clock.instant()
                                         .minus(TokenCommands.Durations.parse(text))
                                         .toString());
+        return print(from, user, graph, after, follow);
+    }
+
+    private int print(
+            Optional<String> from,
+            Optional<String> user,
+            Optional<String> graph,
+            Optional<String> after,
+            boolean follow)
+            throws IOException {
         Optional<String> cursor = after;
         Optional<List<String>> silent = Optional.empty();
         boolean mayBeMisspelt = user.isPresent() && after.isEmpty();
@@ -95,7 +105,7 @@ public final class AuditCommand {
                 return silent.isEmpty() ? 0 : 1;
             }
             if (!page.more()) {
-                clock.sleep(POLL);
+                session.environment().clock().sleep(POLL);
             }
         }
     }

@@ -67,7 +67,7 @@ public record Login(
             secret = signIns.shared(password().orElseThrow());
         } catch (HedgerowException e) {
             // only here does one field take both
-            throw e.failure() == Failure.UNAUTHENTICATED
+            throw String.valueOf(e.getMessage()).endsWith("password is wrong")
                     ? HedgerowException.of(
                             e.failure(), e.getMessage() + ". An access token begins with hg_")
                     : e;

@@ -448,12 +448,13 @@ final class SignInTest {
                         return catchThrowable(once::verifyConnectivity);
                     }
                 };
+        assertThat(logOn.apply("wrong")).hasMessageContaining("token begins with hg_");
         // until the wait is long enough for a slow machine
         while (!String.valueOf(logOn.apply("wrong").getMessage())
                 .matches(".* in ([2-9]|[0-9]{2,}) s")) {
             Thread.onSpinWait();
         }
-        assertThat(logOn.apply(PASSWORD)).hasMessageContaining("Too many");
+        assertThat(logOn.apply(PASSWORD)).hasMessageContainingAll("Too many", "hg_");
     }
 
     @Test
