@@ -35,8 +35,11 @@ def words(function: ast.FunctionDef, private: dict[str, ast.FunctionDef]) -> set
     found: set[str] = set()
     pending, seen = [function], {function.name}
     while pending:
-        for node in ast.walk(pending.pop()):
-            if isinstance(node, ast.Constant) and isinstance(node.value, str):
+        nodes = list(ast.walk(pending.pop()))
+        # a parameter is no part of a path
+        keys = {key for node in nodes if isinstance(node, ast.Dict) for key in node.keys}
+        for node in nodes:
+            if isinstance(node, ast.Constant) and isinstance(node.value, str) and node not in keys:
                 found.update(node.value.split("/"))
             name = getattr(node, "attr", getattr(node, "id", ""))
             if name in private and name not in seen:

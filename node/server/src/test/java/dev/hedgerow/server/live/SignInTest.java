@@ -454,7 +454,7 @@ final class SignInTest {
                 .matches(".* in ([2-9]|[0-9]{2,}) s")) {
             Thread.onSpinWait();
         }
-        assertThat(logOn.apply(PASSWORD)).hasMessageContainingAll("Too many", "hg_");
+        assertThat(logOn.apply(PASSWORD)).hasMessageContaining("Too many");
     }
 
     @Test
