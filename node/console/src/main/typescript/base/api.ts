@@ -56,14 +56,16 @@ export interface ApplyPolicy {
     ifVersion?: number;
 }
 
-/** Who has approved what would be merged now. */
+/** Who has approved what would be merged now, or what was merged. */
 export interface Approvals {
     /** By the target branch */
     needed: number;
     users: string[];
+    /** Whether an administrator has merged it with fewer */
+    overridden: boolean;
 }
 
-/** A request to approve a review. Another commit or decision voids the approval. */
+/** A request to approve a review. Another commit, decision or merge base voids the approval. */
 export interface ApproveReview {
     /** The `fromCommit` that the caller has seen. It is needed if the review was updated. */
     ifFrom?: string;
@@ -420,6 +422,8 @@ export interface ChangedRow {
 /** A user after a change. */
 export interface ChangedUser {
     name: string;
+    /** By which the audit log finds its entries, also after its deletion */
+    id: string;
     /** Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest. */
     unconfirmed?: string[];
 }
@@ -2085,7 +2089,7 @@ export interface ReviewEffect {
     fromCommit: string;
     /** The head of `into`; send it as `ifInto` */
     intoCommit: string;
-    /** A digest of the stored decisions, empty without any; send it as `ifDecisions` */
+    /** A digest of the stored decisions and the merge base, which can be empty; send it as `ifDecisions` */
     decisions: string;
     /** The numbers of inserted, changed and deleted rows by type */
     counts: Record<string, Counts>;

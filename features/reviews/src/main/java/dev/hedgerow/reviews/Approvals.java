@@ -142,16 +142,19 @@ record Approvals(Core core) {
             Map<String, Decision> decisions,
             String reason) {
         int needed = needed(tx, graph, review);
-        int given =
-                needed == 0
-                        ? 0
+        List<String> users =
+                ReviewNotes.approvals(tx, graph.id(), review.id()).isEmpty()
+                        ? List.of()
                         : valid(
-                                        tx,
-                                        graph,
-                                        review,
-                                        commit,
-                                        ReviewStore.digest(graph, review, decisions))
-                                .size();
+                                tx,
+                                graph,
+                                review,
+                                commit,
+                                ReviewStore.digest(graph, review, decisions));
+        int given = users.size();
+        if (needed + given > 0) {
+            ReviewNotes.putMerged(tx, graph.id(), review.id(), needed, users);
+        }
         if (given >= needed) {
             return;
         }

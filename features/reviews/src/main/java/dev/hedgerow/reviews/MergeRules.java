@@ -100,7 +100,7 @@ final class MergeRules {
     private static HedgerowException unseen(Review review, String what, String field) {
         return HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
-                "The review %s %s; nothing was merged. Read it again, and send %s: 'hedgerow review show' prints the command"
+                "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command to use. In the API, send %s"
                         .formatted(review.id(), what, field));
     }
 

@@ -114,12 +114,13 @@ final class ReviewEffects {
         kept.invalidate(new Key(graph.id(), review));
     }
 
-    /** An effect to show; empty while the node is too busy to compute it. */
-    public static Optional<Effect> available(Supplier<Optional<Effect>> effect) {
+    /** An effect to show; empty while the node is too busy to compute it, or without a branch. */
+    public static <T> Optional<T> available(Supplier<Optional<T>> effect) {
         try {
             return effect.get();
         } catch (HedgerowException e) {
-            if (e.failure().kind() == Failure.Kind.UNAVAILABLE) {
+            if (e.failure().kind() == Failure.Kind.UNAVAILABLE
+                    || e.failure() == Failure.BRANCH_NOT_FOUND) {
                 return Optional.empty();
             }
             throw e;

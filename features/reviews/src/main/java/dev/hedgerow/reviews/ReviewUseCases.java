@@ -278,14 +278,16 @@ public final class ReviewUseCases {
             return Optional.empty();
         }
         Map<String, Decision> decisions = decisions(graph, review);
-        var effect =
-                ReviewEffects.available(
-                        () -> effects.of(principal, graph, review.id(), merge(review, decisions)));
-        return effect.map(each ->
-                ReviewViews.effect(
-                        each,
-                        ReviewStore.digest(graph, review, decisions),
-                        MergeRules.objection(principal, graph, review, each)));
+        return ReviewEffects.available(() -> {
+            // first, so that it is not newer than the effect
+            String digest = ReviewStore.digest(graph, review, decisions);
+            return effects.of(principal, graph, review.id(), merge(review, decisions))
+                    .map(each ->
+                            ReviewViews.effect(
+                                    each,
+                                    digest,
+                                    MergeRules.objection(principal, graph, review, each)));
+        });
     }
 
     /**

@@ -40,12 +40,16 @@ public final class AuditCommand {
                             paramLabel = "TIME",
                             description = "Such as 12h, 30d or 2030-01-31; default: all")
                     Optional<String> since,
-            @Option(names = "--user", paramLabel = "NAME", description = "Only this user or token")
+            @Option(
+                            names = "--user",
+                            paramLabel = "NAME",
+                            description = "Only this user or token; for a deleted user, its id")
                     Optional<String> user,
             @Option(
                             names = "--graph",
                             paramLabel = "NAME",
-                            description = "Only the graph that had this name")
+                            description =
+                                    "Only the graph that had this name, or a pattern such as 'cust/*'")
                     Optional<String> graph,
             @Option(
                             names = "--after",
@@ -63,13 +67,33 @@ public final class AuditCommand {
                                 : clock.instant()
                                         .minus(TokenCommands.Durations.parse(text))
                                         .toString());
+        return print(from, user, graph, after, follow);
+    }
+
+    private int print(
+            Optional<String> from,
+            Optional<String> user,
+            Optional<String> graph,
+            Optional<String> after,
+            boolean follow)
+            throws IOException {
         Optional<String> cursor = after;
         Optional<List<String>> silent = Optional.empty();
+        boolean mayBeMisspelt = user.isPresent() && after.isEmpty();
         while (true) {
             var next = new PageRequest(PageRequest.LIMIT_MAX, cursor);
             var request = new UserEndpoints.ListAuditRequest(from, user, graph, false, next);
             AuditEntry.Page page = session.node().call(UserEndpoints.LIST_AUDIT, request);
             print(page);
+            mayBeMisspelt &= page.entries().isEmpty();
+            if (mayBeMisspelt && !page.more()) {
+                mayBeMisspelt = false;
+                session.terminal()
+                        .err()
+                        .printf(
+                                "No entry of a user or token '%s' matches. 'hedgerow user list' and 'hedgerow token list' have the names.%n",
+                                user.orElseThrow());
+            }
             cursor = Optional.of(page.cursor()).filter(text -> !text.isEmpty());
             if (!page.silentCells().equals(silent)) {
                 silent = page.silentCells();
@@ -81,7 +105,7 @@ public final class AuditCommand {
                 return silent.isEmpty() ? 0 : 1;
             }
             if (!page.more()) {
-                clock.sleep(POLL);
+                session.environment().clock().sleep(POLL);
             }
         }
     }

@@ -474,7 +474,7 @@ rules:
                                         server.token(),
                                         "POST",
                                         "/v1/policy",
-                                        Map.of("text", "", "ifVersion", 0))
+                                        Map.of("text", "rules: []", "ifVersion", 0))
                                 .code())
                 .isEqualTo("precondition_failed");
         assertThat(
@@ -482,7 +482,7 @@ rules:
                                         server.token(),
                                         "POST",
                                         "/v1/policy",
-                                        Map.of("text", "", "preview", true))
+                                        Map.of("text", "rules: []", "preview", true))
                                 .body())
                 .contains("removes the rule a");
         assertThat(server.get("/v1/policy").text("text")).isEqualTo(good);

@@ -494,6 +494,7 @@ final class SignInTest {
                         return catchThrowable(once::verifyConnectivity);
                     }
                 };
+        assertThat(logOn.apply("wrong")).hasMessageContaining("token begins with hg_");
         // until the wait is long enough for a slow machine
         while (!String.valueOf(logOn.apply("wrong").getMessage())
                 .matches(".* in ([2-9]|[0-9]{2,}) s")) {
