@@ -215,7 +215,7 @@ final class Program implements Access, Dbms.Catalog {
     }
 
     @Override
-    public void confirmCommit(dev.hedgerow.store.Transaction tx, Graph committed, String branch) {
+    public void confirmCommit(Transaction tx, Graph committed, String branch) {
         // a program may do everything
     }
 

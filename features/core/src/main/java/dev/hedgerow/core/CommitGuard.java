@@ -1,6 +1,7 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.store.Transaction;
 import java.util.Optional;
@@ -22,7 +23,7 @@ public record CommitGuard(
         String branch) {
     /** Runs writes on this thread. */
     public <T> T around(Supplier<T> writes) {
-        return graph.guarded(this::check, writes);
+        return new CommitCondition(graph.id(), this::check).during(writes);
     }
 
     void check(Transaction tx) {

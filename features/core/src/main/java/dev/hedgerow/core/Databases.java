@@ -20,6 +20,7 @@ import dev.hedgerow.operations.Origin;
 import dev.hedgerow.query.RunningQueries;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -294,7 +295,7 @@ final class Databases {
         }
 
         @Override
-        public void confirmCommit(dev.hedgerow.store.Transaction tx, Graph graph, String branch) {
+        public void confirmCommit(Transaction tx, Graph graph, String branch) {
             authorizer.guard(principal, graph, branch).check(tx);
         }
 

@@ -22,6 +22,7 @@ import dev.hedgerow.query.MaterializationLocks;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.Release.Version;
 import dev.hedgerow.query.Releases;
+import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -267,8 +268,7 @@ final class ReleaseUseCases {
     }
 
     /** It makes no commit, so no log of the graph has it. */
-    private void audit(
-            dev.hedgerow.store.Transaction tx, Principal principal, Graph graph, Change change) {
+    private void audit(Transaction tx, Principal principal, Graph graph, Change change) {
         if (graph.branch(change.branch()).rules().isProtected()) {
             core.audit()
                     .record(

@@ -24,6 +24,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -227,7 +228,7 @@ final class ScriptSandbox implements Access {
     }
 
     @Override
-    public void confirmCommit(dev.hedgerow.store.Transaction tx, Graph committed, String branch) {
+    public void confirmCommit(Transaction tx, Graph committed, String branch) {
         // the database is its own
     }
 

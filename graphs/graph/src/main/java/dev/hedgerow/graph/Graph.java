@@ -15,7 +15,6 @@ import dev.hedgerow.graph.merge.Reversion;
 import dev.hedgerow.graph.migration.SchemaMigration;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.BranchSnapshot;
-import dev.hedgerow.graph.storage.CommitCondition;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.write.Writer;
@@ -28,9 +27,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * One graph: writes, branches, merges, history and views. Thread-safe. {@link Graphs} creates it at
@@ -368,14 +365,6 @@ public final class Graph {
     public MergePreview previewMerge(
             MergeRequest request, MergePreview.Page listing, CommitTimestamp into) {
         return merger.preview(request, listing, Optional.of(into));
-    }
-
-    /**
-     * Runs writes on this thread. An exception from the check, in its transaction, prevents a
-     * commit.
-     */
-    public <T> T guarded(Consumer<Transaction> check, Supplier<T> writes) {
-        return new CommitCondition(id(), check).during(writes);
     }
 
     /** Empty if the base is merged from several states, or is on a deleted branch. */

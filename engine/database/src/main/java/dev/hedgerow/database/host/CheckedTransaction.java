@@ -2,6 +2,7 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.SchemaRule.Command;
+import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.ViewAddress;
@@ -279,7 +280,9 @@ public final class CheckedTransaction implements AutoCloseable {
     /** Guards its commits, and reports the watchdog's reason in place of its cancellation. */
     private <T> T watched(Supplier<T> work) {
         try {
-            return graph.guarded(tx -> access.confirmCommit(tx, graph, at.toString()), work);
+            return new CommitCondition(
+                            graph.id(), tx -> access.confirmCommit(tx, graph, at.toString()))
+                    .during(work);
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED ? ended().orElse(e) : e;
         }

@@ -2,6 +2,7 @@ package dev.hedgerow.graph.storage;
 
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.branch.Ownership;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
@@ -95,7 +96,7 @@ public final class CommitCodec {
 
     private static void write(
             Transaction tx, BranchKeys space, Head head, Counts counts, @Nullable Object changes) {
-        CommitCondition.require(tx, space);
+        CommitCondition.require(tx, space::isOf);
         Ownership.joinCommit(tx, space.branch());
         tx.putVersionstamped(
                 GraphKeys.GRAPH,
