@@ -99,7 +99,7 @@ public final class HttpCall {
     /** The bearer token. */
     public Optional<String> token() {
         return header("authorization")
-                .filter(text -> text.toLowerCase(Locale.ROOT).startsWith(BEARER))
+                .filter(text -> text.regionMatches(true, 0, BEARER, 0, BEARER.length()))
                 .map(text -> text.substring(BEARER.length()).strip())
                 .filter(text -> !text.isEmpty());
     }
