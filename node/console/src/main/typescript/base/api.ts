@@ -65,7 +65,7 @@ export interface Approvals {
     overridden: boolean;
 }
 
-/** A request to approve a review. Another commit, decision or merge base voids the approval. */
+/** A request to approve a review. Another commit, decision or change voids the approval. */
 export interface ApproveReview {
     /** The `fromCommit` that the caller has seen. It is needed if the review was updated. */
     ifFrom?: string;
@@ -2089,7 +2089,7 @@ export interface ReviewEffect {
     fromCommit: string;
     /** The head of `into`; send it as `ifInto` */
     intoCommit: string;
-    /** A digest of the stored decisions and the merge base, which can be empty; send it as `ifDecisions` */
+    /** A digest of the stored decisions and, for approvals, the changes, which can be empty; send it as `ifDecisions` */
     decisions: string;
     /** The numbers of inserted, changed and deleted rows by type */
     counts: Record<string, Counts>;

@@ -30,6 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The identity providers of the tenants, with their keys. An issuer belongs to one tenant. */
@@ -41,6 +43,7 @@ final class Providers {
     /** JWTs with invented key ids cause at most two requests in this time. */
     private static final Duration KEYS_PAUSE = Duration.ofSeconds(5);
 
+    private static final Duration TURN_WAIT = Duration.ofSeconds(1);
     private static final int WAITING_MAX = 8;
     private static final int CACHED_MAX = 1_000;
     private static final int TEXT_MAX = 500;
@@ -160,14 +163,23 @@ final class Providers {
     /** A provider that hangs must not hold the verifications of other tenants. */
     private static JWKSource<SecurityContext> limited(JWKSource<SecurityContext> source) {
         var waiting = new Semaphore(WAITING_MAX);
+        var hangs = new AtomicBoolean();
         return (selector, context) -> {
-            if (!waiting.tryAcquire()) {
-                throw new KeySourceException("Too many sign-ins wait for its keys");
+            try {
+                if (!waiting.tryAcquire(
+                        hangs.get() ? 0 : TURN_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                    hangs.set(true);
+                    throw new KeySourceException("Too many sign-ins wait for its keys");
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new KeySourceException(e);
             }
             try {
                 return source.get(selector, context);
             } finally {
                 waiting.release();
+                hangs.compareAndSet(true, waiting.availablePermits() < WAITING_MAX);
             }
         };
     }

@@ -59,7 +59,7 @@ public record Review(
     }
 
     /**
-     * A request to approve a review. Another commit, decision or merge base voids the approval.
+     * A request to approve a review. Another commit, decision or change voids the approval.
      *
      * @param ifFrom the {@code fromCommit} that the caller has seen. It is needed if the review was
      *     updated.
@@ -80,8 +80,8 @@ public record Review(
      *
      * @param fromCommit the head of {@code from}; send it as {@code ifFrom}
      * @param intoCommit the head of {@code into}; send it as {@code ifInto}
-     * @param decisions a digest of the stored decisions and the merge base, which can be empty;
-     *     send it as {@code ifDecisions}
+     * @param decisions a digest of the stored decisions and, for approvals, the changes, which can
+     *     be empty; send it as {@code ifDecisions}
      * @param counts the numbers of inserted, changed and deleted rows by type
      * @param openConflicts the number of conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise

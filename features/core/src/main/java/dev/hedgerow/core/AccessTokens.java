@@ -20,7 +20,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
@@ -341,21 +340,20 @@ public final class AccessTokens {
             return;
         }
         var read = reading(now);
+        boolean isSession = principal.kind().isSession();
         String tenant = principal.tenant();
         String name = Principal.person(principal.actor());
         requireGrants(
                 principal,
                 read.apply(key(principal))
-                        .map(row -> grants(read, AccessToken.decode(row)))
+                        .map(AccessToken::decode)
+                        .filter(token -> isSession || !hasExpired(token))
+                        .map(token -> grants(read, token))
                         .or(() ->
                                 read.apply(Users.key(tenant, name))
                                         .map(Users::decode)
                                         .filter(user ->
-                                                principal.kind() != Principal.Kind.DELEGATE
-                                                        && principal
-                                                                .credential()
-                                                                .user()
-                                                                .equals(Optional.of(user.id()))
+                                                isSession
                                                         && user.issuer().isPresent()
                                                         && !user.isDisabled())
                                         .flatMap(_ -> grantsOf(read, tenant, name))));
@@ -374,7 +372,8 @@ public final class AccessTokens {
                                 principal.kind() == Principal.Kind.PERSON));
         if (principal.credential().user().isPresent()
                 && !present.equals(principal.grants())
-                && !Set.copyOf(present).containsAll(principal.grants())) {
+                && !principal.grants().stream()
+                        .allMatch(old -> present.stream().anyMatch(each -> each.covers(old)))) {
             throw HedgerowException.of(
                     Failure.FORBIDDEN,
                     "The policy has changed a grant of %s since this work began; try it again"

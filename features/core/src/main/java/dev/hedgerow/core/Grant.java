@@ -66,6 +66,16 @@ public record Grant(
         return branches.contains("*");
     }
 
+    /** Whether it has all that another one has, word for word. */
+    boolean covers(Grant other) {
+        return privileges.containsAll(other.privileges)
+                && privileges.contains(Privilege.RUN) == other.privileges.contains(Privilege.RUN)
+                && ids.containsAll(other.ids)
+                && graphs.containsAll(other.graphs)
+                && branches.containsAll(other.branches)
+                && queries.containsAll(other.queries);
+    }
+
     /** What it allows inside a stored query. */
     Grant running(String query) {
         return queries.contains(query) ? without(Privilege.RUN) : this;

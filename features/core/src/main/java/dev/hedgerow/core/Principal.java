@@ -42,7 +42,12 @@ public record Principal(
         /** A token that a user owns. */
         DELEGATE,
         /** A client of MCP to which a user has consented. */
-        AGENT
+        AGENT;
+
+        /** Whether it is a sign-in of a user, and no token. */
+        boolean isSession() {
+            return this == PERSON || this == AGENT;
+        }
     }
 
     /**

@@ -21,14 +21,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The approvals of reviews. Each is bound to the commit, the merge base and the decisions that its
+ * The approvals of reviews. Each is bound to the commit, the decisions and the changes that its
  * user has seen.
  */
 record Approvals(Core core) {
     private static final int PER_REVIEW_MAX = 100;
 
     Review add(
-            Transaction tx, Principal principal, Graph graph, Review review, ApproveReview seen) {
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            Review review,
+            ApproveReview seen,
+            String changes) {
         String user = principal.actor();
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
@@ -58,9 +63,8 @@ record Approvals(Core core) {
                     "%s has resolved a conflict with a new value, and so is an author: ask someone else to approve"
                             .formatted(user));
         }
-        MergeRules.requireSeen(principal, graph, review, decisions, seen.ifDecisions());
-        String digest =
-                seen.ifDecisions().orElseGet(() -> ReviewStore.digest(graph, review, decisions));
+        String digest = ReviewStore.digest(decisions, changes);
+        MergeRules.requireSeen(principal, review, decisions, digest, seen.ifDecisions());
         ReviewNotes.putApprovals(
                 tx,
                 graph.id(),
@@ -139,18 +143,10 @@ record Approvals(Core core) {
             Graph graph,
             Review review,
             CommitTimestamp commit,
-            Map<String, Decision> decisions,
+            String decisions,
             String reason) {
         int needed = needed(tx, graph, review);
-        List<String> users =
-                ReviewNotes.approvals(tx, graph.id(), review.id()).isEmpty()
-                        ? List.of()
-                        : valid(
-                                tx,
-                                graph,
-                                review,
-                                commit,
-                                ReviewStore.digest(graph, review, decisions));
+        List<String> users = valid(tx, graph, review, commit, decisions);
         int given = users.size();
         if (needed + given > 0) {
             ReviewNotes.putMerged(tx, graph.id(), review.id(), needed, users);

@@ -80,19 +80,19 @@ final class MergeRules {
      */
     public static void requireSeen(
             Principal principal,
-            Graph graph,
             Review review,
             Map<String, Decision> decisions,
+            String digest,
             Optional<String> named) {
         boolean seen =
-                named.map(digest -> digest.equals(ReviewStore.digest(graph, review, decisions)))
+                named.map(digest::equals)
                         .orElseGet(() ->
                                 decisions.values().stream()
                                         .allMatch(each -> each.actor().equals(principal.actor())));
         if (!seen) {
             throw unseen(
                     review,
-                    "has decisions about conflicts, or a merge base, that you may not have seen",
+                    "has decisions about conflicts, or changes, that you may not have seen",
                     "'ifDecisions'");
         }
     }

@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Previews and executes merges of branches, also those that reviews ask for, and undoes them. */
@@ -95,6 +96,8 @@ final class MergeUseCases {
      *     names or search indexes it changes
      * @param schema how the merge changes the schema
      * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
+     * @param changes a digest of the changed rows and schema if the target needs approvals; else
+     *     empty
      */
     public record Effect(
             CommitTimestamp from,
@@ -105,7 +108,8 @@ final class MergeUseCases {
             Checks.Result checks,
             List<String> changedChecks,
             List<SchemaStep> schema,
-            List<String> brokenQueries) {
+            List<String> brokenQueries,
+            String changes) {
         public Effect {
             violations = List.copyOf(violations);
 
@@ -268,9 +272,14 @@ final class MergeUseCases {
         }
         var _ = ReviewUseCases.requireOpen(review);
         CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
-        MergeRules.requireSeen(principal, open, review, decisions, requested.ifDecisions());
+        var digest = new AtomicReference<>("");
         Consumer<Effect> rules =
-                effect -> MergeRules.require(principal, open, review, seen, effect);
+                effect -> {
+                    digest.set(ReviewStore.digest(decisions, effect.changes()));
+                    MergeRules.require(principal, open, review, seen, effect);
+                    MergeRules.requireSeen(
+                            principal, review, decisions, digest.get(), requested.ifDecisions());
+                };
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
 
         Consumer<Transaction> guard =
@@ -285,7 +294,7 @@ final class MergeUseCases {
                                                 open,
                                                 review,
                                                 seen,
-                                                decisions,
+                                                digest.get(),
                                                 gate.reason()));
         return ConflictViews.written(
                 open,

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The gate of releases: a commit reaches readers only after the checks of its branch have passed on
@@ -82,26 +83,31 @@ public final class Promotions implements OperationType<Promotions.Request> {
     }
 
     private void authorizeAgain(Request request, Requester requester, Origin origin) {
-        Principal now =
-                requester
-                        .user()
-                        .map(user ->
-                                core.accessTokens()
-                                        .standIn(origin.tenant(), user)
-                                        .orElseThrow(() ->
-                                                HedgerowException.of(
-                                                        Failure.FORBIDDEN,
-                                                        "The user %s, who has queued this promotion, was deleted"
-                                                                .formatted(user))))
-                        .orElseGet(() ->
+        // whatever its user may do, the token of the request did not administer
+        Stream.concat(
+                        requester.user().stream()
+                                .map(user ->
+                                        core.accessTokens()
+                                                .standIn(origin.tenant(), user)
+                                                .orElseThrow(() ->
+                                                        HedgerowException.of(
+                                                                Failure.FORBIDDEN,
+                                                                "The user %s, who has queued this promotion, was deleted"
+                                                                        .formatted(user)))),
+                        Stream.of(
                                 Principal.ofNode(
                                         origin.actor(),
                                         origin.actor(),
                                         origin.tenant(),
-                                        Privilege.RELEASE));
-        var _ =
-                core.authorizer()
-                        .publish(now, Privilege.RELEASE, CHANGE, request.graph(), request.branch());
+                                        Privilege.RELEASE)))
+                .forEach(each ->
+                        core.authorizer()
+                                .publish(
+                                        each,
+                                        Privilege.RELEASE,
+                                        CHANGE,
+                                        request.graph(),
+                                        request.branch()));
     }
 
     @Override

@@ -2,8 +2,10 @@ package dev.hedgerow.reviews;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
@@ -22,12 +24,15 @@ import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.MergeUseCases.Effect;
 import dev.hedgerow.schema.Schema;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Computes what the merges of reviews would do. A result is kept while both branches and the
@@ -82,6 +87,8 @@ final class ReviewEffects {
                     Optional.ofNullable(kept.getIfPresent(key))
                             .filter(each -> each.hasResolutionsOf(merge))
                             .map(Kept::effect)
+                            .filter(each ->
+                                    each.changes().isEmpty() != needsApprovals(graph, merge))
                             .filter(each -> each.from().equals(from) && each.into().equals(into));
             if (known.isPresent()) {
                 return known;
@@ -114,13 +121,12 @@ final class ReviewEffects {
         kept.invalidate(new Key(graph.id(), review));
     }
 
-    /** An effect to show; empty while the node is too busy to compute it, or without a branch. */
-    public static <T> Optional<T> available(Supplier<Optional<T>> effect) {
+    /** An effect to show; empty while the node is too busy to compute it. */
+    public static Optional<Effect> available(Supplier<Optional<Effect>> effect) {
         try {
             return effect.get();
         } catch (HedgerowException e) {
-            if (e.failure().kind() == Failure.Kind.UNAVAILABLE
-                    || e.failure() == Failure.BRANCH_NOT_FOUND) {
+            if (e.failure().kind() == Failure.Kind.UNAVAILABLE) {
                 return Optional.empty();
             }
             throw e;
@@ -191,7 +197,39 @@ final class ReviewEffects {
                 preview.schemaSteps(),
                 preview.schemaSteps().isEmpty()
                         ? List.of()
-                        : broken(principal, before, preview.schema(), all));
+                        : broken(principal, before, preview.schema(), all),
+                needsApprovals(graph, merge) ? changes(graph, merge, preview) : "");
+    }
+
+    private static boolean needsApprovals(Graph graph, MergeRequest merge) {
+        return graph.branch(merge.into()).rules().approvals() > 0;
+    }
+
+    /**
+     * What a merge changes also depends on its target: it can hide a change that the target has
+     * too, or one that undoes a commit of another review, until the target changes.
+     */
+    private static String changes(Graph graph, MergeRequest merge, MergePreview shown) {
+        var sum = new AtomicReference<>(BigInteger.ZERO);
+        MergePreview.Visitor visitor =
+                (_, change, _) -> {
+                    byte[] one =
+                            Digests.sha256(
+                                    JsonMapper.shared()
+                                            .writeValueAsString(RowViews.changes(List.of(change))));
+                    // changes come in any order
+                    sum.accumulateAndGet(new BigInteger(1, one), BigInteger::add);
+                };
+        var _ =
+                graph.previewMerge(
+                        merge,
+                        new MergePreview.Page(
+                                Difference.Selection.first(0),
+                                0,
+                                Optional.empty(),
+                                Optional.of(visitor)),
+                        shown.into());
+        return "%s %d %s".formatted(sum, shown.counts().total(), shown.schemaSteps());
     }
 
     /** The schemas cannot be merged or the merge base is gone, so nothing else can be computed. */
@@ -207,7 +245,8 @@ final class ReviewEffects {
                 Checks.Result.PASSED,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                "");
     }
 
     /** The queries that work before the merge, and not after it. */

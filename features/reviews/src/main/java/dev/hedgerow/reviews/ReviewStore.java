@@ -264,12 +264,11 @@ final class ReviewStore {
     }
 
     /**
-     * A digest of what determines the changes of a merge besides its commit: the decisions, and the
-     * merge base. A branch can undo commits that it shares with another review, which shows only
-     * after that one is merged. Empty for a branch without decisions and without such commits.
+     * A digest of what a reviewer has seen besides the commit; empty if there is nothing.
+     *
+     * @param changes {@link MergeUseCases.Effect#changes}
      */
-    public static String digest(Graph graph, Review review, Map<String, Decision> decisions) {
-        String base = graph.missingCommitOrigins(review.into(), review.from());
+    public static String digest(Map<String, Decision> decisions, String changes) {
         Tuple all =
                 Tuple.ofAll(
                         new TreeMap<>(decisions)
@@ -279,11 +278,11 @@ final class ReviewStore {
                                                         each.conflict(),
                                                         DecisionCodec.encode(each)))
                                         .toList());
-        return decisions.isEmpty() && base.isEmpty()
+        return decisions.isEmpty() && changes.isEmpty()
                 ? ""
                 : HexFormat.of()
                         .formatHex(
-                                Digests.sha256(HexFormat.of().formatHex(all.encode()) + base),
+                                Digests.sha256(HexFormat.of().formatHex(all.encode()) + changes),
                                 0,
                                 DIGEST_BYTES);
     }

@@ -278,16 +278,13 @@ public final class ReviewUseCases {
             return Optional.empty();
         }
         Map<String, Decision> decisions = decisions(graph, review);
-        return ReviewEffects.available(() -> {
-            // first, so that it is not newer than the effect
-            String digest = ReviewStore.digest(graph, review, decisions);
-            return effects.of(principal, graph, review.id(), merge(review, decisions))
-                    .map(each ->
-                            ReviewViews.effect(
-                                    each,
-                                    digest,
-                                    MergeRules.objection(principal, graph, review, each)));
-        });
+        return ReviewEffects.available(
+                        () -> effects.of(principal, graph, review.id(), merge(review, decisions)))
+                .map(each ->
+                        ReviewViews.effect(
+                                each,
+                                ReviewStore.digest(decisions, each.changes()),
+                                MergeRules.objection(principal, graph, review, each)));
     }
 
     /**
@@ -337,6 +334,11 @@ public final class ReviewUseCases {
             dev.hedgerow.api.Review.ApproveReview seen,
             Optional<String> key) {
         Graph open = authorizer.graph(principal, Privilege.APPROVE, "approve a review", graph);
+        Review review = find(open, id);
+        String changes =
+                effects.of(principal, open, id, merge(review, decisions(open, review)))
+                        .map(MergeUseCases.Effect::changes)
+                        .orElse("");
         var _ =
                 change(
                         principal,
@@ -344,7 +346,8 @@ public final class ReviewUseCases {
                         id,
                         new Action("approve a review", seen.toString(), key),
                         (tx, changed) ->
-                                approvals.add(tx, principal, open, changed.review(), seen));
+                                approvals.add(
+                                        tx, principal, open, changed.review(), seen, changes));
         return get(principal, graph, id);
     }
 

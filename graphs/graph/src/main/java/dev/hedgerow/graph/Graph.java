@@ -282,11 +282,6 @@ public final class Graph {
         return MissingCommits.anyBy(graphContext, in, of, actor);
     }
 
-    /** Changes if and only if a branch gains some of the commits that it lacks of another one. */
-    public String missingCommitOrigins(String in, String of) {
-        return MissingCommits.origins(graphContext, in, of);
-    }
-
     /**
      * The number of commits in the log of a branch that another one does not contain, at most
      * {@link MissingCommits#MAX}.

@@ -11,7 +11,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -53,22 +52,6 @@ public final class MissingCommits {
         }
         KeyRange log = new BranchKeys(graphContext.id(), own).log();
         return count(graphContext, in, of, true, entry -> !log.contains(entry.key()), 1) > 0;
-    }
-
-    /**
-     * Where they begin, on each branch that has some. With the newest commit this determines them.
-     * Empty if they are just all commits that were made on the branch itself.
-     */
-    public static String origins(GraphContext graphContext, String in, String of) {
-        try (var one = BranchSnapshot.open(graphContext, new ViewAddress.Head(in));
-                var other = BranchSnapshot.open(graphContext, new ViewAddress.Head(of))) {
-            VersionVector known = VersionVector.of(one.layers());
-            var origins = new TreeMap<>(VersionVector.of(other.layers()).beyond(known));
-            origins.replaceAll((branch, _) -> known.of(branch));
-            return origins.equals(Map.of(other.layers().space().branch(), CommitTimestamp.ZERO))
-                    ? ""
-                    : origins.toString();
-        }
     }
 
     private static int count(

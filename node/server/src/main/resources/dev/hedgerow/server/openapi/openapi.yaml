@@ -2194,7 +2194,7 @@ components:
         users: {type: array, items: {type: string}}
         overridden: {type: boolean, description: "Whether an administrator has merged it with fewer"}
     ApproveReview:
-      description: "A request to approve a review. Another commit, decision or merge base voids the approval."
+      description: "A request to approve a review. Another commit, decision or change voids the approval."
       type: object
       properties:
         ifFrom: {type: string, description: "The `fromCommit` that the caller has seen. It is needed if the review was updated."}
@@ -3999,7 +3999,7 @@ components:
       properties:
         fromCommit: {type: string, description: "The head of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
-        decisions: {type: string, description: "A digest of the stored decisions and the merge base, which can be empty; send it as `ifDecisions`"}
+        decisions: {type: string, description: "A digest of the stored decisions and, for approvals, the changes, which can be empty; send it as `ifDecisions`"}
         counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
         openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}

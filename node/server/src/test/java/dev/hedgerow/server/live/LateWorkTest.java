@@ -83,7 +83,7 @@ final class LateWorkTest {
     }
 
     @Test
-    void loadCommitsOnlyWhileItsUserMayWriteButOutlastsAJwt() {
+    void loadCommitsOnlyWhileItsUserMayWriteButOutlastsAJwtAndAWiderRule() {
         int before = commits();
         eachLoss((jwt, loss) ->
                 assertThat(server.askLate(jwt, "POST", G + "/load", ROW, loss).status())
@@ -91,7 +91,11 @@ final class LateWorkTest {
         assertThat(commits()).isEqualTo(before);
 
         String jwt = provider.jwt("mia", "staff");
-        Runnable expiry = () -> server.node().core().accessTokens().sessions().end(jwt);
+        Runnable expiry =
+                () -> {
+                    server.node().core().accessTokens().sessions().end(jwt);
+                    server.policy(RULE.replace("'*'", "'*', more"));
+                };
         assertThat(server.askLate(jwt, "POST", G + "/load", ROW, expiry).status()).isEqualTo(200);
     }
 
@@ -125,39 +129,49 @@ final class LateWorkTest {
     @Test
     void queuedPromotionRunsOnlyWhileItsUserMayRelease() {
         server.towns("other");
-        eachLoss((jwt, loss) -> {
-            var queued = new AtomicReference<String>();
-            server.askLate(
-                    server.token(),
-                    "POST",
-                    "/v1/graphs/other/load",
-                    ROW,
-                    () -> {
-                        var task =
-                                Map.of(
-                                        "action",
-                                        "promote",
-                                        "graph",
-                                        "g",
-                                        "runsAfter",
-                                        List.of(server.newest("load")));
-                        queued.set(
-                                server.ask(
-                                                jwt,
-                                                "POST",
-                                                "/v1/operations",
-                                                Map.of("tasks", List.of(task)))
-                                        .json()
-                                        .at("/operations/0/id")
-                                        .asString());
-                        loss.run();
-                    });
-            assertThat(server.ended(String.valueOf(queued.get())).toString())
-                    .contains("\"failed\"", "forbidden");
-        });
+        BiConsumer<String, Runnable> promotion =
+                (jwt, loss) -> {
+                    var queued = new AtomicReference<String>();
+                    server.askLate(
+                            server.token(),
+                            "POST",
+                            "/v1/graphs/other/load",
+                            ROW,
+                            () -> {
+                                var task =
+                                        Map.of(
+                                                "action",
+                                                "promote",
+                                                "graph",
+                                                "g",
+                                                "runsAfter",
+                                                List.of(server.newest("load")));
+                                queued.set(
+                                        server.ask(
+                                                        jwt,
+                                                        "POST",
+                                                        "/v1/operations",
+                                                        Map.of("tasks", List.of(task)))
+                                                .json()
+                                                .at("/operations/0/id")
+                                                .asString());
+                                loss.run();
+                            });
+                    assertThat(server.ended(String.valueOf(queued.get())).toString())
+                            .contains("\"failed\"", "forbidden");
+                };
+        eachLoss(promotion);
+        server.policy(RULE.replace("write", "administer"));
+        String robin =
+                server.ask(
+                                provider.jwt("mia", "staff"),
+                                "POST",
+                                "/v1/tokens",
+                                Map.of("name", "robin", "right", "write", "validSeconds", 600))
+                        .text("token");
+        promotion.accept(robin, () -> needApprovals(1));
         assertThat(server.get(G + "/release").json().has("release")).isFalse();
 
-        needApprovals(1);
         server.post(G + "/release", Map.of("action", "promote"));
         assertThat(server.audit("&graph=g")).containsOnlyOnce("admin|change a release|g|done");
     }

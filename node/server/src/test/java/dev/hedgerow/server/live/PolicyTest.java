@@ -594,6 +594,35 @@ rules:
     }
 
     @Test
+    void approvalEndsWhenTheTargetLosesAChangeThatItHid() {
+        post(server.token(), "", "name", "g");
+        server.cypher(server.token(), "g", "main", "CREATE (:A {limit: 1})");
+        String mia = user("mia", "staff");
+        server.policy("rules: [{id: a, group: 'oidc:staff', graphs: [g], actions: [approve]}]");
+        protect("g", 1);
+        String hidden =
+                propose(
+                        server.token(),
+                        "g",
+                        "x",
+                        "main",
+                        "MATCH (a:A) SET a.limit = 2, a.harmless = true");
+        for (int limit : List.of(2, 1)) {
+            post(mia, hidden + "/approve");
+            String review =
+                    propose(
+                            server.token(),
+                            "g",
+                            "to" + limit,
+                            "main",
+                            "MATCH (a:A) SET a.limit = " + limit);
+            assertThat(post(server.token(), review + "/merge", "reason", "urgent").status())
+                    .isEqualTo(200);
+        }
+        assertThat(post(mia, hidden + "/merge").body()).contains("has 0 of the 1");
+    }
+
+    @Test
     void refusalsTakeLittleMemoryAndHideNobody() {
         AuditLog log = server.node().core().audit();
         var rita = new AuditLog.Subject(AccessTokens.TENANT, "", "rita", "", "");
