@@ -2,11 +2,13 @@ package dev.hedgerow.reviews;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.api.History;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.SavedQuery;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
@@ -28,10 +30,14 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -212,11 +218,15 @@ final class ReviewEffects {
     private static String changes(Graph graph, MergeRequest merge, MergePreview shown) {
         var sum = new AtomicReference<>(BigInteger.ZERO);
         MergePreview.Visitor visitor =
-                (_, change, _) -> {
+                (position, change, _) -> {
                     byte[] one =
                             Digests.sha256(
                                     JsonMapper.shared()
-                                            .writeValueAsString(RowViews.changes(List.of(change))));
+                                            .writeValueAsString(
+                                                    List.of(
+                                                            position.bytes(),
+                                                            change.kind(),
+                                                            updated(change))));
                     // changes come in any order
                     sum.accumulateAndGet(new BigInteger(1, one), BigInteger::add);
                 };
@@ -230,6 +240,21 @@ final class ReviewEffects {
                                 Optional.of(visitor)),
                         shown.into());
         return "%s %d %s".formatted(sum, shown.counts().total(), shown.schemaSteps());
+    }
+
+    /** The new values of an update. Those of an insertion follow from the commit. */
+    private static List<?> updated(Change change) {
+        if (change.kind() != Change.Kind.UPDATED) {
+            return List.of();
+        }
+        History.Change row = RowViews.changes(List.of(change)).getFirst();
+        var before = row.before().orElseThrow();
+        var after = row.data().orElseThrow();
+        var differing = new TreeMap<String, @Nullable Object>();
+        Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .forEach(name -> differing.put(name, after.get(name)));
+        return List.of(differing, row.entity());
     }
 
     /** The schemas cannot be merged or the merge base is gone, so nothing else can be computed. */
