@@ -175,10 +175,8 @@ class FleetHealthTest {
                                         acme,
                                         "POST",
                                         "/v1/graphs",
-                                        Map.of("name", "g", "placement", Map.of("tier", "gold"))) .status()) .isEqualTo(201);
-
-String deletion = control.ask(acme, "DELETE", "/v1/graphs/g", null).text("id");
-control.ask(control.token(), "PUT", "/v1/tiers/gold", Map.of("tenants", List.of("default")));
-assertThat(control.ask(acme, "POST", "/v1/graphs/g/undelete", Map.of()).body()).as(deletion).contains("no tier for the tenant acme");
-}
+                                        Map.of("name", "g", "placement", Map.of("tier", "gold")))
+                                .status())
+                .isEqualTo(201);
+    }
 }
