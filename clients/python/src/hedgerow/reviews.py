@@ -76,7 +76,7 @@ class Reviews:
 
     def changes(self, review: Review | str, *, group: str | None = None, limit: int = 100) -> Diff:
         """The rows that the merge would change, or those of a group, with all their values."""
-        query = {"limit": limit} | ({"group": group} if group else {})
+        query = {"limit": limit} | ({"group": group} if group else {}) | _target(review)
         call = Call("GET", self._path(_id(review), "changes"), query)
         return build(Diff, self._transport.json(call))
 
@@ -84,7 +84,7 @@ class Reviews:
         self, review: Review | str, *, limit: int = 100, after: str | None = None
     ) -> ChangeGroups:
         """What the merge would change, to read or to print."""
-        query = {"limit": limit} | ({"after": after} if after else {})
+        query = {"limit": limit} | ({"after": after} if after else {}) | _target(review)
         call = Call("GET", self._path(_id(review), "groups"), query)
         return build(ChangeGroups, self._transport.json(call))
 
@@ -143,11 +143,15 @@ class Reviews:
         progress: bool | None = None,
         key: str | None = None,
     ) -> Commit:
-        """Merges the branch. Given a review, only with the commits and decisions that it shows.
+        """Merges the branch. Given a review, only with the changes and decisions that it shows.
 
+        Given an id, or an ``if_from`` after :meth:`leave_out`, the merge fails if its target has
+        changed the effect since the review was opened.
         If a check of the graph fails, this needs a ``reason``.
         """
         effect = review.effect if isinstance(review, Review) else None
+        if effect and if_from not in (None, effect.from_commit):
+            effect = None
         given = {
             "ifFrom": if_from or (effect and effect.from_commit),
             "ifDecisions": effect and effect.decisions,
@@ -193,6 +197,12 @@ class Reviews:
     def _send(self, method: str, address: str, body: Any, key: str | None) -> Review:
         call = Call(method, address, body=body, key=key or new_key())
         return build(Review, self._transport.json(call))
+
+
+def _target(review: Review | str) -> dict[str, str]:
+    """A review is read with the target of its effect, because its merge is bound to that."""
+    effect = review.effect if isinstance(review, Review) else None
+    return {"intoCommit": effect.into_commit} if effect else {}
 
 
 def _id(review: Review | str) -> str:

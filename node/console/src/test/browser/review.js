@@ -114,8 +114,8 @@ await step("keys decide about conflicts", async () => {
 await step("new commits of main are offered, and the decisions stay", async () => {
     await write([part("D", 41)], "Meanwhile");
     await page.getByText("main has new commits").waitFor();
-    await page.getByText("The preview is out of date").waitFor();
-    assert.ok(await mergeButton.isDisabled());
+    // the commit does not change the effect
+    assert.ok(await mergeButton.isEnabled());
     await page.getByRole("button", { name: "Show them" }).click();
     await page.getByText("2 of 2 conflicts resolved").waitFor();
 });
@@ -189,6 +189,8 @@ await step("a commit that the reviewer has not seen is not merged", async () => 
     const [answer] = await Promise.all([page.waitForResponse("**/merge"), mergeButton.click()]);
     assert.ok(!answer.ok());
     await page.getByText(`${BRANCH} has new commits`).waitFor();
+    await page.getByText("The preview is out of date").waitFor();
+    assert.ok(await mergeButton.isDisabled());
     await page.getByRole("button", { name: "Show them" }).click();
 });
 

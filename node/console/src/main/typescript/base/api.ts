@@ -69,7 +69,7 @@ export interface Approvals {
 export interface ApproveReview {
     /** The `fromCommit` that the caller has seen. It is needed if the review was updated. */
     ifFrom?: string;
-    /** The `decisions` that the caller has seen */
+    /** The `decisions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have decided about conflicts. */
     ifDecisions?: string;
 }
 
@@ -205,7 +205,7 @@ export interface Caption {
     /** As that of a row */
     label: string;
     text: string;
-    /** Only if another node of the review or page has a caption that looks the same */
+    /** Only if another node of the page, or of a review or its target, has a caption that looks the same */
     key?: string;
 }
 
@@ -299,7 +299,9 @@ export interface ChangeGroup {
     title?: string;
     /** Its first rows, whose `before` and `data` lack the vectors */
     samples: Change[];
-    /** The title and the samples, on several lines */
+    /** A line each about the rows that are no samples: the distinct values of each property, or how many are unread */
+    values: string[];
+    /** The title, the samples and the values, on several lines */
     text: string;
 }
 
@@ -388,7 +390,7 @@ export interface ChangeView {
     fields: ChangedField[];
     /** The label and the captions as text */
     subject: string;
-    /** The fields on one line. Long values are cut, and those that say little about a new or deleted row are only counted. */
+    /** The fields on one line. It names all of them. Long values are cut, except those of checks and stored queries, and some that say little are left out. */
     details: string;
 }
 
@@ -407,7 +409,7 @@ export interface ChangedField {
     kind: "row" | "text" | "value" | "vector" | "identifier";
     before?: string;
     after?: string;
-    /** The difference of two texts */
+    /** The difference of two texts or long values */
     words?: Span[];
     /** The cosine of two vectors */
     similarity?: number;
@@ -1332,7 +1334,7 @@ export interface MergeReview {
     ifFrom?: string;
     /** The merge is refused if `into` has another head */
     ifInto?: string;
-    /** The merge is refused if the decisions have another digest. Required if someone else has made one of them. */
+    /** The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own. */
     ifDecisions?: string;
     /** Default: title and message of the review */
     message?: string;
@@ -2089,9 +2091,9 @@ export interface ReviewEffect {
     fromCommit: string;
     /** The head of `into`; send it as `ifInto` */
     intoCommit: string;
-    /** A digest of the stored decisions and, for approvals, the changes, which can be empty; send it as `ifDecisions` */
+    /** A digest of the changes and the stored decisions; send it as `ifDecisions` */
     decisions: string;
-    /** The numbers of inserted, changed and deleted rows by type */
+    /** The numbers of rows that queries read differently afterwards, by type */
     counts: Record<string, Counts>;
     /** The number of conflicts without a decision that applies */
     openConflicts: number;

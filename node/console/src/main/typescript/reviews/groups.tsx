@@ -31,6 +31,7 @@ function Group({ group, seen, options }: { group: ChangeGroup; seen: Seen; optio
                     group={index === 0 && !many && title ? { id, title } : undefined}
                 />
             ))}
+            {left > 0 && group.values.length > 0 && <Lines of={group.values} total={0} />}
             {left > 0 && (
                 <Button
                     small

@@ -198,7 +198,7 @@ export function MergeCard({
     mayMerge: boolean;
     /** To the merged branch, which allows closing its review. */
     mayWrite: boolean;
-    /** Whether the reviewer sees the newest commits of both branches. */
+    /** Whether the reviewer sees what would be merged now. */
     isCurrent: boolean;
 }) {
     const action = useAction();
@@ -220,7 +220,7 @@ export function MergeCard({
     const path = reviewPath(graph, review.id);
     const merge = () =>
         action.run((onLost) => {
-            const seen = { ifFrom: effect.fromCommit, ifInto: effect.intoCommit, ifDecisions: effect.decisions };
+            const seen = { ifFrom: effect.fromCommit, ifDecisions: effect.decisions };
             const body = { ...seen, ...(needsReason ? { reason } : {}) };
             return requestOnce(`${path}/merge`, body, onLost);
         });

@@ -1,5 +1,5 @@
 /** One changed row, as the node presents it. */
-import { useState } from "react";
+import { createContext, use, useState } from "react";
 import { ArrowRight, CircleMinus } from "lucide-react";
 import type { Caption, Change, ChangedField, Json, Schema } from "../base/api";
 import { Button, Failure, Link, TypeName } from "../base/parts";
@@ -58,8 +58,11 @@ const End = ({ of }: { of: Caption }) => (
     </>
 );
 
+/** Whether long values start uncut, as those of checks and stored queries do. */
+const Uncut = createContext(false);
+
 function Value({ kind, text }: { kind: ChangedField["kind"]; text: string }) {
-    const [isWhole, setWhole] = useState(false);
+    const [isWhole, setWhole] = useState(use(Uncut));
     const isCut = !isWhole && text.length > SHOWN;
     const shown = isCut ? `${text.slice(0, SHOWN)}… ` : text;
     return (
@@ -170,7 +173,9 @@ export function ChangeRow({
                     <div key={`${field.kind} ${field.name}`} className={isMinor(field) ? "minor" : undefined}>
                         <dt>{field.kind === "row" ? <i>{field.name}</i> : <bdi>{field.name}</bdi>}</dt>
                         <dd>
-                            <Field change={change} field={field} options={options} />
+                            <Uncut value={change.type === "_Query"}>
+                                <Field change={change} field={field} options={options} />
+                            </Uncut>
                         </dd>
                     </div>
                 ))}

@@ -105,7 +105,12 @@ function OpenReview({
     const [pending, setPending] = useState(0);
     const [type, setType] = useState("");
     const committed = seen.fromCommit !== effect.fromCommit || seen.intoCommit !== effect.intoCommit;
-    const moved = committed || (pending === 0 && seen.decisions !== effect.decisions);
+    // commits on the target that leave the effect as it is are offered, but do not block the merge
+    const differs =
+        seen.fromCommit !== effect.fromCommit ||
+        (pending === 0 && seen.decisions !== effect.decisions) ||
+        (committed && seen.failedChecks.join() !== effect.failedChecks.join());
+    const moved = committed || differs;
     const version = `${seen.fromCommit} ${seen.intoCommit} ${seen.decisions}`;
     const comparisons = useComparisons(graph, review, version);
     const conflicts = useConflicts(graph, review.id, version);
@@ -120,14 +125,18 @@ function OpenReview({
         await client.invalidateQueries({ queryKey: ["review", graph, review.id] });
         return client.getQueryData<Review>(["review", graph, review.id])?.effect;
     };
-    /** The reviewer's own decision is shown at once, with all others. */
+    /** The reviewer's own decision is shown at once, with all others. The digest also covers the changes, so new commits still need a look. */
     const deciding = async (store: () => Promise<unknown>) => {
         setPending((before) => before + 1);
         const stored = store();
         void stored
             .then(reread)
             .then(
-                (found) => found && setSeen((before) => ({ ...before, decisions: found.decisions })),
+                (found) =>
+                    found &&
+                    setSeen((before) =>
+                        before.intoCommit === found.intoCommit ? { ...before, decisions: found.decisions } : before,
+                    ),
                 () => undefined,
             )
             .finally(() => setPending((before) => before - 1));
@@ -206,7 +215,7 @@ function OpenReview({
                     graph={graph}
                     review={review}
                     effect={{ ...effect, ...shown(seen) }}
-                    isCurrent={!moved}
+                    isCurrent={!differs}
                     mayMerge={may(review.into, "merge")}
                     mayWrite={may(review.from, "write")}
                 />

@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param nodes the node, or the source and the target of a relationship
  * @param fields the changed properties: texts first, identifiers and times last
  * @param subject the label and the captions as text
- * @param details the fields on one line. Long values are cut, and those that say little about a new
- *     or deleted row are only counted.
+ * @param details the fields on one line. It names all of them. Long values are cut, except those of
+ *     checks and stored queries, and some that say little are left out.
  */
 public record ChangeView(
         String id,
@@ -42,7 +42,8 @@ public record ChangeView(
      * The name of a node.
      *
      * @param label as that of a row
-     * @param key only if another node of the review or page has a caption that looks the same
+     * @param key only if another node of the page, or of a review or its target, has a caption that
+     *     looks the same
      */
     public record Caption(String label, String text, Optional<String> key) {}
 
@@ -50,7 +51,7 @@ public record ChangeView(
      * A property before and after the change; absent where the row has none.
      *
      * @param kind {@code row} stands for the labels, or for what the id was derived from
-     * @param words the difference of two texts
+     * @param words the difference of two texts or long values
      * @param similarity the cosine of two vectors
      */
     @SchemaName("ChangedField")
@@ -73,7 +74,9 @@ public record ChangeView(
      * @param many whether it has the same change of many rows
      * @param title what it does; absent for one row
      * @param samples its first rows, whose {@code before} and {@code data} lack the vectors
-     * @param text the title and the samples, on several lines
+     * @param values a line each about the rows that are no samples: the distinct values of each
+     *     property, or how many are unread
+     * @param text the title, the samples and the values, on several lines
      */
     @SchemaName("ChangeGroup")
     public record Group(
@@ -83,6 +86,7 @@ public record ChangeView(
             boolean many,
             Optional<String> title,
             List<History.Change> samples,
+            List<String> values,
             String text) {}
 
     /**

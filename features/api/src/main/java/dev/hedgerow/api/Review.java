@@ -63,7 +63,8 @@ public record Review(
      *
      * @param ifFrom the {@code fromCommit} that the caller has seen. It is needed if the review was
      *     updated.
-     * @param ifDecisions the {@code decisions} that the caller has seen
+     * @param ifDecisions the {@code decisions} that the caller has seen. It is needed if the effect
+     *     has changed since the review was opened, or if others have decided about conflicts.
      */
     public record ApproveReview(Optional<String> ifFrom, Optional<String> ifDecisions) {}
 
@@ -80,9 +81,9 @@ public record Review(
      *
      * @param fromCommit the head of {@code from}; send it as {@code ifFrom}
      * @param intoCommit the head of {@code into}; send it as {@code ifInto}
-     * @param decisions a digest of the stored decisions and, for approvals, the changes, which can
-     *     be empty; send it as {@code ifDecisions}
-     * @param counts the numbers of inserted, changed and deleted rows by type
+     * @param decisions a digest of the changes and the stored decisions; send it as {@code
+     *     ifDecisions}
+     * @param counts the numbers of rows that queries read differently afterwards, by type
      * @param openConflicts the number of conflicts without a decision that applies
      * @param violations why the merge would be refused otherwise
      * @param failedChecks checks of {@code into} that have rows on the result, or cannot run on it
@@ -236,8 +237,9 @@ public record Review(
      * @param ifFrom the merge is refused if {@code from} has another head. Default: the commit of
      *     the review. Required once the review has been updated with other commits.
      * @param ifInto the merge is refused if {@code into} has another head
-     * @param ifDecisions the merge is refused if the decisions have another digest. Required if
-     *     someone else has made one of them.
+     * @param ifDecisions the merge is refused if changes and decisions have another digest. Without
+     *     it, the effect must be that from the opening of the review, and all decisions the
+     *     caller's own.
      * @param message default: title and message of the review
      * @param reason why the branch is merged although a check fails
      */

@@ -15,17 +15,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The captions of the nodes that some changes name. Nodes whose captions look the same get their
  * keys, so that none can pose as another. Thread-safe once it is {@linkplain #complete complete}.
  */
 public final class Captions {
-    private static final int LENGTH_MAX = 80;
+    /** The code points of a caption, without its ellipsis. */
+    public static final int LENGTH_MAX = 80;
+
     private static final List<String> NAMING = List.of("name", "title", "label", "id");
 
     /** Cyrillic and Greek letters, and digits, above the Latin letters that they resemble. */
@@ -42,6 +47,29 @@ public final class Captions {
     private final Set<NodeKey> ends = new HashSet<>();
     private final Set<NodeKey> ambiguous = new HashSet<>();
 
+    /** The properties that have given captions, and the nodes that they name. */
+    private final Set<String> naming = new TreeSet<>();
+
+    private final Set<NodeKey> named = new HashSet<>();
+
+    /** The nodes that have their caption in the state before the changes too. */
+    private final Set<NodeKey> earlier = new HashSet<>();
+
+    /** Reads the nodes of the state before the changes. */
+    @FunctionalInterface
+    public interface Census {
+        /**
+         * @param captions of {@link #LENGTH_MAX} code points at most; nodes without any of them may
+         *     be skipped
+         * @param node gets the values of the properties of one node, as strings of that length
+         * @return false if it could not read all
+         */
+        boolean read(
+                Set<String> properties,
+                Set<String> captions,
+                Consumer<List<@Nullable Object>> node);
+    }
+
     /**
      * @param properties by label, the one that names its nodes
      */
@@ -52,6 +80,9 @@ public final class Captions {
     public void add(ChangedRow row) {
         if (row.change().key() instanceof NodeKey node) {
             texts.put(node, text(node, row.last()));
+            property(row.last())
+                    .filter(name -> !row.differing().contains(name) || row.after().isEmpty())
+                    .ifPresent(_ -> earlier.add(node));
         } else {
             ends.addAll(row.nodes());
         }
@@ -64,6 +95,9 @@ public final class Captions {
      */
     public Captions complete(List<GraphView> views) {
         for (NodeKey end : ends) {
+            if (!texts.containsKey(end)) {
+                earlier.add(end);
+            }
             texts.computeIfAbsent(
                     end,
                     _ ->
@@ -86,6 +120,51 @@ public final class Captions {
             }
         });
         return this;
+    }
+
+    /**
+     * Also gives their keys to the nodes whose captions other nodes of the graph have. If that
+     * cannot be found out, all get them.
+     */
+    public Captions distinguish(Census census) {
+        if (ambiguous.containsAll(named)) {
+            return this;
+        }
+        var counts = new HashMap<String, Integer>();
+        var wanted = new HashSet<String>();
+        for (NodeKey node : named) {
+            wanted.add(uncut(node));
+            counts.put(skeleton(uncut(node)), 0);
+        }
+        var columns = new TreeSet<>(naming);
+        columns.addAll(NAMING);
+        columns.addAll(properties.values());
+        boolean isComplete =
+                census.read(
+                        columns,
+                        wanted,
+                        values ->
+                                values.stream()
+                                        .filter(Objects::nonNull)
+                                        .map(value -> skeleton(String.valueOf(value)))
+                                        .distinct()
+                                        .forEach(each ->
+                                                counts.computeIfPresent(each, (_, n) -> n + 1)));
+        for (NodeKey node : named) {
+            int own = earlier.contains(node) ? 1 : 0;
+            if (!isComplete || counts.getOrDefault(skeleton(uncut(node)), 0) > own) {
+                ambiguous.add(node);
+            }
+        }
+        return this;
+    }
+
+    /** The caption without its ellipsis. */
+    private String uncut(NodeKey node) {
+        String text = text(node);
+        return text.codePointCount(0, text.length()) > LENGTH_MAX
+                ? text.substring(0, text.length() - 1)
+                : text;
     }
 
     /** A subset of the skeleton of Unicode TR 39. */
@@ -132,11 +211,16 @@ public final class Captions {
 
     private String text(NodeKey key, ChangedRow.State node) {
         labels.put(key, shared.computeIfAbsent(node.label(), label -> label));
-        return ValueTexts.cut(
-                property(node)
-                        .map(name -> String.valueOf(node.properties().get(name)))
-                        .orElseGet(() -> key(key)),
-                LENGTH_MAX);
+        Optional<String> property = property(node);
+        String text =
+                property.map(name -> String.valueOf(node.properties().get(name)))
+                        .orElseGet(() -> key(key));
+        // a key would only repeat a caption that is the key
+        if (property.isPresent() && !text.equals(key(key))) {
+            naming.add(property.get());
+            named.add(key);
+        }
+        return ValueTexts.cut(text, LENGTH_MAX);
     }
 
     private static String key(NodeKey node) {
@@ -148,6 +232,11 @@ public final class Captions {
     /** The caption without its key, by which rows are ordered. */
     public String text(NodeKey node) {
         return Objects.requireNonNull(texts.get(node));
+    }
+
+    /** The label and the caption, with the key if it needs one. */
+    public String line(NodeKey node) {
+        return ChangeViews.text(of(node));
     }
 
     ChangeView.Caption of(NodeKey node) {

@@ -7,6 +7,7 @@ import dev.hedgerow.api.ChangeView.Span;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
+import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,13 @@ public final class ChangeViews {
 
     private static final int CONTEXT = 30;
 
+    /** The limit for a check or a stored query, which is never cut. */
+    private static final int WHOLE = Integer.MAX_VALUE;
+
+    /** After so many fields, a line has only the short values, and the names of the others. */
     private static final int FIELDS_MAX = 12;
+
+    private static final int SHORT = 40;
     private static final Pattern MARKER = Pattern.compile("\\[-|-]|\\{\\+|\\+}");
 
     private ChangeViews() {}
@@ -96,20 +102,29 @@ public final class ChangeViews {
                         ? "identifier"
                         : values.stream().allMatch(String.class::isInstance)
                                 ? "text"
-                                : vectors.isEmpty() ? "value" : "vector";
+                                : vectors.size() < values.size() ? "value" : "vector";
         Function<Object, String> shown =
                 value ->
                         kind.equals("text")
                                 ? ValueTexts.escaped((String) value)
                                 : ValueTexts.of(value);
+        Optional<String> was = Optional.ofNullable(before).map(shown);
+        Optional<String> is = Optional.ofNullable(after).map(shown);
+        // two long lists that are cut can look the same, so they get a diff too
+        boolean isLong =
+                kind.equals("value")
+                        && was.isPresent()
+                        && is.filter(text -> text.length() > VALUE_MAX).isPresent();
         return new Field(
                 ValueTexts.escaped(name),
                 kind,
-                Optional.ofNullable(before).map(shown),
-                Optional.ofNullable(after).map(shown),
+                was,
+                is,
                 kind.equals("text") && before instanceof String old && after instanceof String now
-                        ? ValueTexts.words(old, now)
-                        : Optional.empty(),
+                        ? ValueTexts.words(old, now, ValueTexts::escaped)
+                        : isLong
+                                ? ValueTexts.words(was.get(), is.orElseThrow(), text -> text)
+                                : Optional.empty(),
                 vectors.size() == 2
                         ? ValueTexts.cosine(vectors.getFirst(), vectors.getLast())
                         : Optional.empty());
@@ -142,14 +157,26 @@ public final class ChangeViews {
                         field,
                         field.words().isPresent() || field.similarity().isPresent()
                                 ? Change.Kind.UPDATED
-                                : Change.Kind.INSERTED);
+                                : Change.Kind.INSERTED,
+                        VALUE_MAX);
             }
         };
     }
 
+    /** What a property becomes, as short text: its value, or the diff of a long one. */
+    public static String outcome(ChangedRow row, String property) {
+        Field field =
+                field(property, ChangedRow.value(row.before(), property), row.after(property));
+        boolean isEdit =
+                field.words().isPresent() && field.after().orElseThrow().length() > VALUE_MAX;
+        return field.after().isEmpty()
+                ? "null"
+                : text(field, isEdit ? Change.Kind.UPDATED : Change.Kind.INSERTED, VALUE_MAX);
+    }
+
     private static String details(ChangedRow row, List<Caption> nodes, List<Field> fields) {
         Change.Kind kind = row.change().kind();
-        // of a new or deleted row, what says little is only counted
+        // the caption of a new or deleted node is not repeated
         var others = new ArrayList<>(fields);
         if (kind != Change.Kind.UPDATED && nodes.size() == 1) {
             fields.stream()
@@ -160,45 +187,51 @@ public final class ChangeViews {
                     .findFirst()
                     .ifPresent(others::remove);
         }
-        List<String> parts =
-                others.stream()
-                        .filter(field ->
-                                kind == Change.Kind.UPDATED
-                                        || (!field.kind().equals("identifier")
-                                                && !List.of("", "[]")
-                                                        .contains(
-                                                                field.after()
-                                                                        .or(field::before)
-                                                                        .orElseThrow())))
-                        .limit(kind == Change.Kind.DELETED ? 1 : FIELDS_MAX)
-                        .map(field -> ValueTexts.name(field.name()) + ": " + text(field, kind))
-                        .collect(Collectors.toCollection(ArrayList::new));
-        if (parts.size() < others.size()) {
-            parts.add("+%d more".formatted(others.size() - parts.size()));
+        boolean isWhole = row.change().key().type().equals(Schema.QUERIES);
+        var parts = new ArrayList<String>();
+        var named = new ArrayList<String>();
+        for (Field field : others) {
+            String name = ValueTexts.name(field.name());
+            String text = text(field, kind, isWhole ? WHOLE : VALUE_MAX);
+            boolean hasRoom =
+                    kind == Change.Kind.DELETED
+                            ? parts.isEmpty()
+                            : parts.size() < FIELDS_MAX || text.length() <= SHORT;
+            boolean saysLittle = kind != Change.Kind.UPDATED && field.kind().equals("identifier");
+            if (isWhole || (hasRoom && !saysLittle)) {
+                parts.add(name + ": " + text);
+            } else {
+                named.add(name);
+            }
+        }
+        if (!named.isEmpty()) {
+            parts.add("also " + String.join(", ", named));
         }
         return String.join(", ", parts);
     }
 
-    private static String text(Caption caption) {
+    static String text(Caption caption) {
         return caption.label()
                 + " "
                 + ValueTexts.quoted(caption.text())
                 + caption.key().map(key -> " " + key).orElse("");
     }
 
-    private static String text(Field field, Change.Kind kind) {
+    /**
+     * @param max the characters of a value
+     */
+    private static String text(Field field, Change.Kind kind, int max) {
+        UnaryOperator<String> quote =
+                field.kind().equals("text") ? ValueTexts::quoted : text -> text;
         UnaryOperator<String> shown =
-                value ->
-                        field.kind().equals("text")
-                                ? ValueTexts.quoted(ValueTexts.cut(value, VALUE_MAX))
-                                : ValueTexts.cut(value, VALUE_MAX);
+                value -> quote.apply(ValueTexts.cut(value, max)) + unread(excess(value, max));
         Optional<String> before = field.before().map(shown);
         Optional<String> after = field.after().map(shown);
         if (kind != Change.Kind.UPDATED) {
             return after.or(() -> before).orElseThrow();
         }
         return field.words()
-                .map(ChangeViews::text)
+                .map(words -> quote.apply(text(words, max)) + unread(excess(words, max)))
                 .or(() ->
                         field.similarity()
                                 .map(cosine ->
@@ -210,21 +243,41 @@ public final class ChangeViews {
                 .orElseGet(() -> before.orElse("null") + " → " + after.orElse("null"));
     }
 
+    private static long excess(String text, int max) {
+        return Math.max(0, text.codePointCount(0, text.length()) - max);
+    }
+
+    private static long excess(List<Span> words, int max) {
+        return words.stream()
+                .filter(span -> !span.op().equals("keep"))
+                .mapToLong(span -> excess(span.text(), max))
+                .sum();
+    }
+
+    private static String unread(long characters) {
+        return characters == 0
+                ? ""
+                : String.format(Locale.ROOT, " (%,d more characters unread)", characters);
+    }
+
     /** With the markers of {@code git diff --word-diff}. */
-    private static String text(List<Span> words) {
+    private static String text(List<Span> words, int max) {
         var line = new StringBuilder();
         for (Span span : words) {
             String text =
-                    MARKER.matcher(span.text())
+                    MARKER.matcher(
+                                    span.op().equals("keep")
+                                            ? span.text()
+                                            : ValueTexts.cut(span.text(), max))
                             .replaceAll(found ->
                                     found.group().charAt(0) + "\\\\" + found.group().charAt(1));
             int length = text.codePointCount(0, text.length());
             line.append(
                     switch (span.op()) {
-                        case "delete" -> "[-" + ValueTexts.cut(text, VALUE_MAX) + "-]";
-                        case "insert" -> "{+" + ValueTexts.cut(text, VALUE_MAX) + "+}";
+                        case "delete" -> "[-" + text + "-]";
+                        case "insert" -> "{+" + text + "+}";
                         default ->
-                                length <= 2 * CONTEXT
+                                length <= 2 * CONTEXT || max == WHOLE
                                         ? text
                                         : ValueTexts.cut(text, CONTEXT)
                                                 + text.substring(
@@ -232,6 +285,6 @@ public final class ChangeViews {
                                                                 0, length - CONTEXT));
                     });
         }
-        return ValueTexts.quoted(line.toString());
+        return line.toString();
     }
 }

@@ -6,7 +6,6 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,8 +132,23 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
         return state.map(each -> each.properties().get(property)).orElse(null);
     }
 
+    /** The value of a property after the change. */
+    public @Nullable Object after(String property) {
+        return value(after, property);
+    }
+
+    /** Whether it is a node or a relationship of an open graph. */
+    public boolean isOpen() {
+        return switch (change) {
+            case Change.OfNode node ->
+                    OpenRow.isOpen(node.after().or(node::before).orElseThrow().type());
+            case Change.OfEdge edge ->
+                    OpenRow.isOpen(edge.after().or(edge::before).orElseThrow().type());
+        };
+    }
+
     /** The names of the properties that differ. */
-    List<String> differing() {
+    public List<String> differing() {
         return Stream.concat(after.stream(), before.stream())
                 .flatMap(each -> each.properties().keySet().stream())
                 .distinct()
@@ -154,24 +168,31 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 && !now.endsWith(old.substring(old.length() - ANCHOR));
     }
 
+    /** What the change does to a property that differs, such as {@code removed}. */
+    public String verb(String name) {
+        return value(after, name) == null
+                ? "removed"
+                : value(before, name) == null ? "set" : isRewritten(name) ? "rewritten" : "changed";
+    }
+
+    /** What an update does besides changing properties. */
+    public List<String> effectsOnRow() {
+        if (change.kind() != Change.Kind.UPDATED) {
+            return List.of();
+        }
+        if (!before.map(State::labels).equals(after.map(State::labels))) {
+            return List.of("labels changed from " + before.map(State::label).orElse(""));
+        }
+        return differing().isEmpty() ? List.of("identity changed") : List.of();
+    }
+
     /** What an update does, whichever row it changes, such as {@code seen_at set}. */
     public String effect() {
-        var parts = new ArrayList<String>();
-        if (!before.map(State::labels).equals(after.map(State::labels))) {
-            parts.add("labels changed from " + before.map(State::label).orElse(""));
-        }
-        differing().stream()
-                .sorted()
-                .forEach(name ->
-                        parts.add(
-                                ValueTexts.name(ValueTexts.escaped(name))
-                                        + (value(after, name) == null
-                                                ? " removed"
-                                                : value(before, name) == null
-                                                        ? " set"
-                                                        : isRewritten(name)
-                                                                ? " rewritten"
-                                                                : " changed")));
-        return parts.isEmpty() ? "identity changed" : String.join(", ", parts);
+        return Stream.concat(
+                        effectsOnRow().stream(),
+                        differing().stream()
+                                .sorted()
+                                .map(name -> ValueTexts.property(name) + " " + verb(name)))
+                .collect(Collectors.joining(", "));
     }
 }

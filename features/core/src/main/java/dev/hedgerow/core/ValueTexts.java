@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Values as texts that are safe to show: none can control a terminal or hide a character. */
 public final class ValueTexts {
-    /** A longer list of numbers is shown as a vector. */
+    /** A longer list of floats is shown as a vector. */
     private static final int NUMBERS_MAX = 32;
 
     /** Myers' algorithm takes quadratic time in the number of differing words. */
@@ -82,8 +83,13 @@ public final class ValueTexts {
                 : text.substring(0, text.offsetByCodePoints(0, max)) + "…";
     }
 
+    /** The name of a property, escaped and as in Cypher. */
+    public static String property(String name) {
+        return name(escaped(name));
+    }
+
     /** A value of a row, with its texts in quotes. */
-    static String of(@Nullable Object value) {
+    public static String of(@Nullable Object value) {
         Optional<double[]> vector = vector(value);
         return vector.isPresent()
                 ? "vector(%d)".formatted(vector.get().length)
@@ -112,7 +118,7 @@ public final class ValueTexts {
                 };
     }
 
-    static boolean isIdentifier(Object value) {
+    public static boolean isIdentifier(Object value) {
         return value instanceof UUID
                 || value instanceof Instant
                 || value instanceof ZonedDateTime
@@ -122,16 +128,27 @@ public final class ValueTexts {
 
     public static Optional<double[]> vector(@Nullable Object value) {
         return switch (value) {
-            case Vector(float[] components) -> vector(new FloatList(components));
+            case Vector(float[] components) when components.length > NUMBERS_MAX ->
+                    Optional.of(doubles(new FloatList(components)));
             case List<?> list
                     when list.size() > NUMBERS_MAX
-                            && list.stream().allMatch(Number.class::isInstance) ->
-                    Optional.of(
-                            list.stream()
-                                    .mapToDouble(each -> ((Number) each).doubleValue())
-                                    .toArray());
+                            && list.stream().allMatch(ValueTexts::isComponent) ->
+                    Optional.of(doubles(list));
             case null, default -> Optional.empty();
         };
+    }
+
+    /** Cypher finds the id 7 in a list that has 7.0, so such a float is no component either. */
+    private static boolean isComponent(Object element) {
+        if (!(element instanceof Double || element instanceof Float)) {
+            return false;
+        }
+        double number = ((Number) element).doubleValue();
+        return Math.abs(number) <= 1 || number != Math.rint(number);
+    }
+
+    private static double[] doubles(List<?> numbers) {
+        return numbers.stream().mapToDouble(each -> ((Number) each).doubleValue()).toArray();
     }
 
     /** Empty for different dimensions, and without a direction. */
@@ -147,8 +164,12 @@ public final class ValueTexts {
         return IntStream.range(0, one.length).mapToDouble(i -> one[i] * other[i]).sum();
     }
 
-    /** The escaped word diff; empty if the texts have less than a third in common. */
-    static Optional<List<Span>> words(String before, String after) {
+    /**
+     * The word diff; empty if the texts have less than a third in common.
+     *
+     * @param escape is applied to each span
+     */
+    static Optional<List<Span>> words(String before, String after, UnaryOperator<String> escape) {
         List<String> old = List.of(WORD.split(before, WORDS_MAX));
         List<AbstractDelta<String>> deltas;
         try {
@@ -176,9 +197,9 @@ public final class ValueTexts {
                             && !(isInner && source.length() <= CHANCE_MAX))) {
                 spans.addAll(
                         List.of(
-                                new Span("delete", escaped(deleted.toString())),
-                                new Span("insert", escaped(inserted.toString())),
-                                new Span("keep", escaped(source))));
+                                new Span("delete", escape.apply(deleted.toString())),
+                                new Span("insert", escape.apply(inserted.toString())),
+                                new Span("keep", escape.apply(source))));
                 deleted.setLength(0);
                 inserted.setLength(0);
                 kept += source.length();

@@ -11,6 +11,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.MergeUseCases.Effect;
 import dev.hedgerow.reviews.ReviewUseCases.Decision;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.store.Reader;
@@ -18,6 +19,7 @@ import dev.hedgerow.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -27,13 +29,38 @@ import java.util.stream.Stream;
 record Approvals(Core core) {
     private static final int PER_REVIEW_MAX = 100;
 
-    Review add(
-            Transaction tx,
+    /**
+     * Computes the effect, which is too much work for a transaction. Returns the body of the one
+     * that adds the approval, or throws why it cannot: a repeated request must not fail here.
+     */
+    BiFunction<Transaction, Review, Review> of(
+            ReviewEffects effects,
             Principal principal,
             Graph graph,
             Review review,
-            ApproveReview seen,
-            String changes) {
+            Map<String, Decision> decisions,
+            ApproveReview request) {
+        var seen =
+                new MergeRules.Seen(
+                        request.ifFrom().map(GraphUseCases::commit),
+                        request.ifDecisions(),
+                        decisions);
+        MergeRequest merge = ReviewUseCases.merge(review, decisions);
+        try {
+            var _ = ReviewUseCases.requireOpen(review);
+            requireReviewer(principal, graph, review, decisions);
+            Effect effect = effects.require(principal, graph, review, merge);
+            seen.require(effects, principal, graph, review, merge, effect);
+            return (tx, now) -> add(tx, principal, graph, now, decisions, effect);
+        } catch (HedgerowException e) {
+            return (_, _) -> {
+                throw e;
+            };
+        }
+    }
+
+    private static void requireReviewer(
+            Principal principal, Graph graph, Review review, Map<String, Decision> decisions) {
         String user = principal.actor();
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
@@ -47,13 +74,6 @@ record Approvals(Core core) {
                     "%s, or a token or agent of that user, has opened the review or made some of its commits: ask someone else to approve it"
                             .formatted(user));
         }
-        CommitTimestamp commit =
-                MergeRules.seenCommit(review, seen.ifFrom().map(GraphUseCases::commit));
-        CommitTimestamp head = graph.head(review.from());
-        if (!commit.equals(head)) {
-            throw MergeRules.unseenCommits(review, head);
-        }
-        Map<String, Decision> decisions = ReviewStore.decisions(tx, graph.id(), review.id());
         if (decisions.values().stream()
                 .anyMatch(each ->
                         each.actor().equals(user)
@@ -63,8 +83,19 @@ record Approvals(Core core) {
                     "%s has resolved a conflict with a new value, and so is an author: ask someone else to approve"
                             .formatted(user));
         }
-        String digest = ReviewStore.digest(decisions, changes);
-        MergeRules.requireSeen(principal, review, decisions, digest, seen.ifDecisions());
+    }
+
+    /** An approval of a commit or of decisions that have changed meanwhile does not count. */
+    private Review add(
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            Review review,
+            Map<String, Decision> decisions,
+            Effect effect) {
+        String user = principal.actor();
+        CommitTimestamp commit = effect.from();
+        String digest = ReviewStore.digest(decisions, effect.changes());
         ReviewNotes.putApprovals(
                 tx,
                 graph.id(),

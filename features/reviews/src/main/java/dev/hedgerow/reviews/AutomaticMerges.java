@@ -1,15 +1,17 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.Turns;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
@@ -17,37 +19,36 @@ import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Merges a review that stays within the rule of its target branch. The checks run on the head into
  * which it is merged, and the transaction of the merge reads the rule, the review and what the hour
- * has used. So no race lets through what the rule forbids; the turns only spare the repetitions.
+ * has used. So no race lets through what the rule forbids.
+ *
+ * <p>The automatic merges of a branch queue among themselves before they take their {@linkplain
+ * MergeTurns turn}, so that a person waits for at most one of them on each node.
  */
 public final class AutomaticMerges {
-    private static final Duration QUICK = Duration.ofSeconds(2);
-
     private final Core core;
     private final ReviewUseCases reviews;
     private final MergeUseCases merges;
-    private final ReviewChanges changes;
     private final Turns<List<Object>> turns = new Turns<>();
     private final LongAdder merged = new LongAdder();
     private final LongAdder declined = new LongAdder();
 
-    AutomaticMerges(
-            Core core, ReviewUseCases reviews, MergeUseCases merges, ReviewChanges changes) {
+    AutomaticMerges(Core core, ReviewUseCases reviews, MergeUseCases merges) {
         this.core = core;
         this.reviews = reviews;
         this.merges = merges;
-        this.changes = changes;
     }
 
     /** The review needs a person. */
@@ -109,19 +110,16 @@ public final class AutomaticMerges {
                                 .isPresent());
     }
 
-    /** Nobody waits for a review that is declined, or that takes long to compute. */
+    /** Nobody waits for a review that is declined. */
     private Optional<String> mergeInTurn(Principal author, Graph graph, Review review, Rule rule) {
         core.authorizer().checkStorage(author);
         var _ = core.store().transact(tx -> requireUntouched(tx, graph, review, rule));
-        Deadline quick = core.environment().clock().deadline(QUICK);
         var _ =
-                reviews.freshEffect(author, graph, review, ReviewUseCases.merge(review, Map.of()))
+                reviews.effects()
+                        .of(author, graph, review.id(), ReviewUseCases.merge(review, Map.of()))
                         .map(effect -> judged(graph, review, rule, effect));
-        return quick.passed(core.environment().clock())
-                ? merge(author, graph, review, rule)
-                : turns.take(
-                        List.of(graph.id(), review.into()),
-                        () -> merge(author, graph, review, rule));
+        return turns.take(
+                List.of(graph.id(), review.into()), () -> merge(author, graph, review, rule));
     }
 
     private Optional<String> merge(Principal author, Graph graph, Review review, Rule rule) {
@@ -157,16 +155,8 @@ public final class AutomaticMerges {
                                     amount.set(judged(graph, review, rule, effect));
                                     rule.labels()
                                             .ifPresent(allowed ->
-                                                    changes.with(
-                                                            author,
-                                                            graph,
-                                                            plain,
-                                                            Optional.of(effect.into()),
-                                                            opened ->
-                                                                    requireLabels(
-                                                                            opened.index(),
-                                                                            effect,
-                                                                            allowed)));
+                                                    requireLabels(
+                                                            author, graph, plain, effect, allowed));
                                 }),
                         _ -> {});
         return outcome instanceof MergeOutcome.Merged || outcome instanceof MergeOutcome.UpToDate
@@ -242,6 +232,8 @@ public final class AutomaticMerges {
                 new Amount(
                         Math.max(rows, effect.counts().total() - rows),
                         types.values().stream().mapToLong(Counts.OfType::deleted).sum());
+        // its merge would still move the merge base, and costs nothing of the rule's limits
+        require(rows > 0, "It changes nothing");
         requireWithin(amount, rule.perReview(), "by it");
         return amount;
     }
@@ -261,18 +253,39 @@ public final class AutomaticMerges {
                 limit.deletions());
     }
 
-    private static ReviewIndex requireLabels(
-            ReviewIndex index, MergeUseCases.Effect effect, List<String> allowed) {
-        require(
-                index.rows().isPresent() && index.preview().from().equals(effect.from()),
-                "Its labels could not be read");
-        for (String label : index.labels()) {
-            require(
-                    allowed.contains(label),
-                    "It changes %s, which the rule does not allow",
-                    label.isEmpty() ? "a node without a label" : ValueTexts.escaped(label));
+    private void requireLabels(
+            Principal author,
+            Graph graph,
+            MergeRequest merge,
+            MergeUseCases.Effect effect,
+            List<String> allowed) {
+        var others = new TreeSet<String>();
+        var labels =
+                MergePreview.Page.visiting((_, change, _) -> {
+                    if (others.isEmpty() && RowViews.isShown(change)) {
+                        ChangedRow row = ChangedRow.of(change);
+                        Stream.concat(row.before().stream(), row.after().stream())
+                                .map(ChangedRow.State::labels)
+                                .flatMap(all -> all.isEmpty() ? Stream.of("") : all.stream())
+                                .filter(label -> !allowed.contains(label))
+                                .forEach(others::add);
+                    }
+                });
+        MergePreview preview =
+                core.engine()
+                        .charged(
+                                author.account(),
+                                () -> graph.previewMerge(merge, labels, effect.into()));
+        require(preview.from().equals(effect.from()), "Its labels could not be read");
+        if (!others.isEmpty()) {
+            String label = others.getFirst();
+            throw new Declined(
+                    "It changes %s, which the rule does not allow"
+                            .formatted(
+                                    label.isEmpty()
+                                            ? "a node without a label"
+                                            : ValueTexts.escaped(label)));
         }
-        return index;
     }
 
     /** The reviews that rules have merged on this node. */

@@ -3,9 +3,14 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Change.Kind;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.reviews.ReviewIndex.Row;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -13,35 +18,57 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Partitions the rows of a review into the groups that a person reads. */
-final class ChangeGroups {
+/**
+ * Partitions the rows of a review into the groups that a person reads. Checks and stored queries
+ * are never folded.
+ *
+ * @param reader gives the values of a row
+ */
+record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
     /** So many rows with the same change are one group. */
     private static final int MANY = 20;
 
     private static final int SAMPLES = 3;
-    private static final int TITLE_MAX = 300;
-    static final List<Kind> ORDER = List.of(Kind.DELETED, Kind.INSERTED, Kind.UPDATED);
-
-    private ChangeGroups() {}
+    private static final List<Kind> ORDER = List.of(Kind.DELETED, Kind.INSERTED, Kind.UPDATED);
 
     /**
      * @param id the same in every state of the review
-     * @param rows nodes before relationships
+     * @param size the number of its rows
+     * @param rows nodes before relationships; only the samples if the review has no index of rows
      * @param samples how many of them are shown at once
+     * @param values what {@link FoldedRows} says about the others
      */
-    record Group(String id, boolean isMany, Optional<String> title, List<Row> rows, int samples) {
-        Kind kind() {
-            return rows.getFirst().kind();
+    record Group(
+            String id,
+            Kind kind,
+            long size,
+            boolean isMany,
+            Optional<String> title,
+            List<Row> rows,
+            int samples,
+            List<String> values) {
+        /** The approximate heap of its texts. */
+        long bytes() {
+            return 2L
+                    * Stream.concat(title.stream(), values.stream()).mapToInt(String::length).sum();
         }
     }
 
-    private record Signature(Kind kind, boolean isEdge, String label, String effect) {}
+    private record Signature(Kind kind, boolean isEdge, String label, String effect) {
+        static final Comparator<Signature> ORDERING =
+                Comparator.comparingInt((Signature each) -> ORDER.indexOf(each.kind()))
+                        .thenComparing(Signature::isEdge)
+                        .thenComparing(Signature::label)
+                        .thenComparing(Signature::effect);
+    }
 
-    static List<Group> of(List<Row> rows, Captions captions) {
+    List<Group> of(List<Row> rows) {
         var units = new LinkedHashMap<EntityKey, List<Row>>();
         rows.stream()
                 .filter(row -> !row.isEdge())
@@ -58,12 +85,7 @@ final class ChangeGroups {
                                 unit -> unit.add(edge), () -> units.put(edge.key(), List.of(edge)));
             }
         }
-        var alike =
-                new TreeMap<Signature, List<List<Row>>>(
-                        Comparator.comparingInt((Signature each) -> ORDER.indexOf(each.kind()))
-                                .thenComparing(Signature::isEdge)
-                                .thenComparing(Signature::label)
-                                .thenComparing(Signature::effect));
+        var alike = new TreeMap<Signature, List<List<Row>>>(Signature.ORDERING);
         for (List<Row> unit : units.values()) {
             Row first = unit.getFirst();
             alike.computeIfAbsent(
@@ -74,7 +96,8 @@ final class ChangeGroups {
         }
         var groups = new ArrayList<Group>();
         alike.forEach((signature, all) -> {
-            if (all.size() >= MANY) {
+            if (all.size() >= MANY
+                    && all.stream().noneMatch(unit -> isQuery(unit.getFirst().key()))) {
                 groups.add(many(signature, all));
             } else {
                 all.stream()
@@ -87,52 +110,171 @@ final class ChangeGroups {
         return groups;
     }
 
-    private static Group one(List<Row> unit) {
-        Row first = unit.getFirst();
-        return unit.size() == 1
-                ? new Group(first.id(), false, Optional.empty(), unit, 1)
-                : new Group(
-                        ChangedRow.id("with " + first.id()),
-                        false,
-                        Optional.of(with(unit.subList(1, unit.size()))),
-                        unit,
-                        first.kind() == Kind.DELETED ? 1 : Math.min(MANY, unit.size()));
+    private static boolean isQuery(EntityKey key) {
+        return key.type().equals(Schema.QUERIES);
     }
 
-    private static Group many(Signature signature, List<List<Row>> units) {
+    private Group one(List<Row> unit) {
+        Row first = unit.getFirst();
+        int samples = first.kind() == Kind.DELETED ? 1 : Math.min(MANY, unit.size());
+        var folded = new FoldedRows();
+        if (samples < unit.size()) {
+            addRelationships(folded, unit.subList(samples, unit.size()), Set.of(first.key()));
+        }
+        return new Group(
+                unit.size() == 1 ? first.id() : ChangedRow.id("with " + first.id()),
+                first.kind(),
+                unit.size(),
+                false,
+                Optional.of(unit.subList(1, unit.size()))
+                        .filter(edges -> !edges.isEmpty())
+                        .map(ChangeGroups::with),
+                unit,
+                samples,
+                folded.lines(false));
+    }
+
+    private Group many(Signature signature, List<List<Row>> units) {
+        List<Row> firsts = units.stream().map(List::getFirst).toList();
         List<Row> edges = units.stream().flatMap(unit -> unit.stream().skip(1)).toList();
-        String title =
-                title(signature.kind(), units.size(), signature.label(), signature.effect())
-                        + (edges.isEmpty() ? "" : ", " + with(edges));
+        var folded = new FoldedRows();
+        for (int i = 0; i < firsts.size(); i++) {
+            ChangedRow row = reader.apply(firsts.get(i));
+            folded.add(row, "", parts(row, captions::line, Set.of()), i < SAMPLES);
+        }
+        addRelationships(folded, edges, firsts.stream().map(Row::key).collect(Collectors.toSet()));
+        var effects = new ArrayList<>(reader.apply(firsts.getFirst()).effectsOnRow());
+        effects.addAll(folded.effects());
         return new Group(
                 ChangedRow.id(signature.toString()),
+                signature.kind(),
+                firsts.size() + edges.size(),
                 true,
-                Optional.of(title),
-                Stream.concat(units.stream().map(List::getFirst), edges.stream()).toList(),
-                SAMPLES);
+                Optional.of(
+                        title(signature.kind(), units.size(), signature.label(), effects)
+                                + (edges.isEmpty() ? "" : ", " + with(edges))),
+                Stream.concat(firsts.stream(), edges.stream()).toList(),
+                SAMPLES,
+                folded.lines(signature.kind() == Kind.UPDATED));
     }
 
-    static String title(Kind kind, long count, String label, String effect) {
+    private void addRelationships(FoldedRows folded, List<Row> edges, Set<EntityKey> own) {
+        for (Row edge : edges) {
+            ChangedRow row = reader.apply(edge);
+            folded.add(row, edge.label(), parts(row, captions::line, own), false);
+        }
+    }
+
+    /**
+     * Which node a row is, or which ones it connects. The properties of a new node say that.
+     *
+     * @param own the nodes that the group has itself
+     */
+    private static Map<String, String> parts(
+            ChangedRow row, Function<NodeKey, String> name, Set<EntityKey> own) {
+        List<NodeKey> nodes = row.nodes();
+        List<String> roles =
+                nodes.size() == 2
+                        ? List.of("source", "target")
+                        : row.change().kind() == Kind.INSERTED ? List.of() : List.of("node");
+        var parts = new LinkedHashMap<String, String>();
+        for (int i = 0; i < roles.size(); i++) {
+            if (!own.contains(nodes.get(i))) {
+                parts.put(roles.get(i), name.apply(nodes.get(i)));
+            }
+        }
+        return parts;
+    }
+
+    private static String title(Kind kind, long count, String label, List<String> effects) {
         String rows = String.format(Locale.ROOT, "%,d %s", count, label);
         return switch (kind) {
             case INSERTED -> rows + " created";
             case DELETED -> rows + " deleted";
-            case UPDATED -> ValueTexts.cut(effect, TITLE_MAX) + " on " + rows;
+            case UPDATED ->
+                    (effects.isEmpty() ? "changes" : String.join(", ", effects)) + " on " + rows;
         };
     }
 
     private static String with(List<Row> edges) {
-        Map<String, Long> types =
-                edges.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Row::label, TreeMap::new, Collectors.counting()));
-        return types.size() > SAMPLES
-                ? String.format(Locale.ROOT, "with %,d relationships", edges.size())
-                : types.entrySet().stream()
-                        .map(each ->
-                                String.format(
-                                        Locale.ROOT, "%,d %s", each.getValue(), each.getKey()))
-                        .collect(Collectors.joining(", ", "with ", ""));
+        return edges.stream()
+                .collect(Collectors.groupingBy(Row::label, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(each -> String.format(Locale.ROOT, "%,d %s", each.getValue(), each.getKey()))
+                .collect(Collectors.joining(", ", "with ", ""));
+    }
+
+    /** The id of the group that {@link ByType} has for a type and a kind of change. */
+    static String id(Kind kind, String type) {
+        return ChangedRow.id(kind + type);
+    }
+
+    /** Folds a review that is too large for an index: one group for each type and kind. */
+    static final class ByType implements MergePreview.Visitor {
+        private final Captions captions;
+        private final Map<String, FoldedRows> folded = new TreeMap<>();
+        private final Map<Key, Row> queries = new TreeMap<>();
+
+        ByType(Captions captions) {
+            this.captions = captions;
+        }
+
+        @Override
+        public void visit(Key position, Change change, long bytes) {
+            ChangedRow row = ChangedRow.of(change);
+            if (isQuery(change.key())) {
+                captions.add(row);
+                queries.put(position, Row.of(position, row, bytes, change));
+                return;
+            }
+            Map<String, String> parts = parts(row, node -> ValueTexts.of(node.key()), Set.of());
+            if (row.isOpen() || !row.effectsOnRow().isEmpty()) {
+                parts.put(
+                        "labels",
+                        Stream.concat(Stream.of(row.label()), row.effectsOnRow().stream())
+                                .collect(Collectors.joining("; ")));
+            }
+            folded.computeIfAbsent(id(change.kind(), change.key().type()), _ -> new FoldedRows())
+                    .add(row, "", parts, false);
+        }
+
+        /**
+         * @param summary the changes by type
+         */
+        List<Group> groups(Map<String, dev.hedgerow.api.Counts> summary) {
+            var groups = new ArrayList<Group>();
+            for (Kind kind : ORDER) {
+                summary.forEach((type, counts) -> {
+                    long size =
+                            switch (kind) {
+                                case DELETED -> counts.deleted();
+                                case INSERTED -> counts.inserted();
+                                case UPDATED -> counts.updated();
+                            };
+                    if (size > 0) {
+                        groups.add(group(kind, type, size));
+                    }
+                });
+            }
+            return groups;
+        }
+
+        private Group group(Kind kind, String type, long size) {
+            FoldedRows rows = folded.getOrDefault(id(kind, type), new FoldedRows());
+            List<Row> samples =
+                    queries.values().stream()
+                            .filter(row -> row.kind() == kind && row.key().type().equals(type))
+                            .toList();
+            return new Group(
+                    id(kind, type),
+                    kind,
+                    size,
+                    true,
+                    Optional.of(title(kind, size, ValueTexts.escaped(type), rows.effects())),
+                    samples,
+                    samples.size(),
+                    rows.lines(kind == Kind.UPDATED));
+        }
     }
 }

@@ -18,10 +18,12 @@ import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergeRequest.RevertTo;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -261,6 +264,11 @@ final class LeaveOuts {
                         review,
                         "has other types or properties than the merge base or the result: change it with Cypher");
             }
+            if (rows.stream().anyMatch(row -> isUnwritten(row.key(), base, source))) {
+                throw wrongState(
+                        review,
+                        "changes some of these rows by its schema, and not by a write: return the review to its author");
+            }
             Set<EntityKey> keys =
                     rows.stream()
                             .map(Row::key)
@@ -297,6 +305,20 @@ final class LeaveOuts {
         }
     }
 
+    /** Whether the branch has the row as the base stores it, so that a revert would do nothing. */
+    private static boolean isUnwritten(EntityKey key, GraphView base, GraphView source) {
+        Function<GraphView, Optional<CommitTimestamp>> version =
+                view ->
+                        switch (key) {
+                            case EntityKey.NodeKey node ->
+                                    RowViews.find(view, node).map(Node::version);
+                            case EntityKey.EdgeKey edge ->
+                                    RowViews.find(view, edge).map(Edge::version);
+                        };
+        return base.schema().version() != source.schema().version()
+                && version.apply(base).equals(version.apply(source));
+    }
+
     /** The change of a row's identity has retired its id. */
     private static void addRetiredIds(Set<EntityKey> keys) {
         for (EntityKey key : List.copyOf(keys)) {
@@ -312,8 +334,10 @@ final class LeaveOuts {
     }
 
     private static boolean keepsRows(SchemaStep step) {
-        return step.category() == SchemaStep.Category.ADDITIVE
-                || step.category() == SchemaStep.Category.CHECKED;
+        // rows are found by the name of their type, so all would look new
+        return !(step instanceof SchemaStep.RenameType)
+                && (step.category() == SchemaStep.Category.ADDITIVE
+                        || step.category() == SchemaStep.Category.CHECKED);
     }
 
     /**

@@ -55,46 +55,66 @@ final class MergeRules {
     }
 
     /**
-     * The commit that the caller has seen. A review that has only ever had one commit needs no
-     * proof.
+     * What a request to merge or approve says that its caller has seen.
      *
-     * @throws HedgerowException PRECONDITION_FAILED
+     * @param from a commit of the merged branch
+     * @param digest of the decisions and the changes
+     * @param decisions those that the review has now
      */
-    public static CommitTimestamp seenCommit(Review review, Optional<CommitTimestamp> named) {
-        if (named.isEmpty() && review.revised()) {
-            throw unseen(review, "was updated with other commits", "'ifFrom'");
+    record Seen(
+            Optional<CommitTimestamp> from,
+            Optional<String> digest,
+            Map<String, Decision> decisions) {
+        /**
+         * The commit. A review that has only ever had one needs no proof.
+         *
+         * @throws HedgerowException PRECONDITION_FAILED
+         */
+        CommitTimestamp commit(Review review) {
+            if (from.isEmpty() && review.revised()) {
+                throw unseen(review, "was updated with other commits", "'ifFrom'");
+            }
+            return from.orElse(review.commit());
         }
-        return named.orElse(review.commit());
+
+        /**
+         * Passes if the caller has seen the effect. Without a digest, that holds for their own
+         * decisions, and for the changes that the commit had when the review was opened.
+         *
+         * @throws HedgerowException PRECONDITION_FAILED
+         */
+        void require(
+                ReviewEffects effects,
+                Principal principal,
+                Graph graph,
+                Review review,
+                MergeRequest merge,
+                Effect effect) {
+            if (!effect.from().equals(commit(review))) {
+                throw unseenCommits(review, effect.from());
+            }
+            String field = "'ifDecisions' to the merge of the review";
+            if (digest.isPresent()) {
+                if (!digest.get().equals(ReviewStore.digest(decisions, effect.changes()))) {
+                    throw unseen(
+                            review, "has other changes or decisions than you have seen", field);
+                }
+            } else if (decisions.values().stream()
+                    .anyMatch(each -> !each.actor().equals(principal.actor()))) {
+                throw unseen(review, "has decisions about conflicts that others have made", field);
+            } else if (!effects.isAsOpened(principal, graph, review, merge, effect)) {
+                throw unseen(
+                        review,
+                        "has another effect than when it was opened, because %s has changed"
+                                .formatted(review.into()),
+                        field);
+            }
+        }
     }
 
     /** The failure of a merge whose source branch is not at the commit that the caller has seen. */
     public static HedgerowException unseenCommits(Review review, CommitTimestamp head) {
         return unseen(review, "has new commits up to " + head, "'ifFrom'");
-    }
-
-    /**
-     * Passes if the caller has seen the decisions. Their own need no proof.
-     *
-     * @param named the digest of the decisions that the caller has seen
-     * @throws HedgerowException PRECONDITION_FAILED
-     */
-    public static void requireSeen(
-            Principal principal,
-            Review review,
-            Map<String, Decision> decisions,
-            String digest,
-            Optional<String> named) {
-        boolean seen =
-                named.map(digest::equals)
-                        .orElseGet(() ->
-                                decisions.values().stream()
-                                        .allMatch(each -> each.actor().equals(principal.actor())));
-        if (!seen) {
-            throw unseen(
-                    review,
-                    "has decisions about conflicts, or changes, that you may not have seen",
-                    "'ifDecisions'");
-        }
     }
 
     private static HedgerowException unseen(Review review, String what, String field) {
@@ -126,12 +146,8 @@ final class MergeRules {
                                                 effect.from().toString())));
     }
 
-    /** Passes if the caller has seen the head of the source, and may merge. */
-    static void require(
-            Principal principal, Graph graph, Review review, CommitTimestamp seen, Effect effect) {
-        if (!effect.from().equals(seen)) {
-            throw unseenCommits(review, effect.from());
-        }
+    /** Passes if the protection of the target branch lets the caller merge. */
+    static void requireAllowed(Principal principal, Graph graph, Review review, Effect effect) {
         objection(principal, graph, review, effect)
                 .ifPresent(reason -> {
                     throw HedgerowException.of(Failure.FORBIDDEN, reason);

@@ -50,6 +50,7 @@ final class MergeUseCases {
     private final ReviewUseCases reviews;
     private final BranchUseCases branches;
     private final Checks checks;
+    private final MergeTurns turns;
 
     MergeUseCases(
             Core core,
@@ -58,6 +59,7 @@ final class MergeUseCases {
             BranchUseCases branches,
             Checks checks) {
         this.checks = checks;
+        this.turns = new MergeTurns(core);
         this.reviews = reviews;
         this.branches = branches;
         this.core = core;
@@ -96,8 +98,8 @@ final class MergeUseCases {
      *     names or search indexes it changes
      * @param schema how the merge changes the schema
      * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
-     * @param changes a digest of the changed rows and schema if the target needs approvals; else
-     *     empty
+     * @param changes the digest of the changed rows and the schema steps; empty if it {@link
+     *     #isRefused}
      */
     public record Effect(
             CommitTimestamp from,
@@ -116,6 +118,25 @@ final class MergeUseCases {
             changedChecks = List.copyOf(changedChecks);
             schema = List.copyOf(schema);
             brokenQueries = List.copyOf(brokenQueries);
+        }
+
+        /** Whether not even a preview was possible. The only violation says why. */
+        boolean isRefused() {
+            return changes.isEmpty();
+        }
+
+        Effect with(Checks.Result result) {
+            return new Effect(
+                    from,
+                    into,
+                    counts,
+                    conflicts,
+                    violations,
+                    result,
+                    changedChecks,
+                    schema,
+                    brokenQueries,
+                    changes);
         }
 
         /** The checks that have rows on the result, or cannot run on it. */
@@ -154,7 +175,7 @@ final class MergeUseCases {
                 core.engine()
                         .charged(
                                 principal.account(),
-                                () -> open.previewMerge(request, requested.listing()));
+                                () -> open.previewMerge(request, requested.listing().visible()));
         checkHead(requested.into(), preview.into(), requested.ifHeads().into());
         checkHead(requested.from(), preview.from(), requested.ifHeads().from());
         return new NamedPreview(open.entry().name(), preview);
@@ -168,7 +189,8 @@ final class MergeUseCases {
     }
 
     /**
-     * Merges a branch. If a review asks for this merge, its checks run, and it ends.
+     * Merges a branch. If a review asks for this merge, it must have the effect that the review had
+     * at first; its checks run, and it ends.
      *
      * @param progress an exception from it ends a large merge, and nothing is written
      */
@@ -193,12 +215,21 @@ final class MergeUseCases {
                     open.findBranch(merge.from())
                             .filter(_ -> merge.source() == MergeRequest.Source.BRANCH)
                             .map(from -> open.head(from.name()));
-            MergeOutcome outcome = merge(principal, open, request, progress);
+            MergeOutcome outcome =
+                    turns.take(
+                            open.id(),
+                            merge.into(),
+                            _ -> merge(principal, open, request, progress));
             head.ifPresent(each -> endBranch(open, request, each, outcome));
             return ConflictViews.written(open, request.into(), outcome);
         }
         String remedy = "merge the review %s with a reason".formatted(review.get().id());
-        var gate = new Gate(review.get(), "", remedy, _ -> {});
+        var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
+        Consumer<Effect> rules =
+                effect ->
+                        seen.require(
+                                reviews.effects(), principal, open, review.get(), request, effect);
+        var gate = new Gate(review.get(), "", remedy, rules);
         return ConflictViews.written(
                 open,
                 request.into(),
@@ -224,7 +255,7 @@ final class MergeUseCases {
     /**
      * A request to merge the branch of a review, with its decisions.
      *
-     * @param ifDecisions the digest of the decisions that the caller has seen
+     * @param ifDecisions the digest of the decisions and changes that the caller has seen
      * @param message empty for the title and message of the review
      * @param reason why the branch is merged although a check fails; the commit records it
      */
@@ -271,14 +302,15 @@ final class MergeUseCases {
             return ConflictViews.written(open, request.into(), earlier.get());
         }
         var _ = ReviewUseCases.requireOpen(review);
-        CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
+        var seen =
+                new MergeRules.Seen(requested.ifHeads().from(), requested.ifDecisions(), decisions);
+        CommitTimestamp commit = seen.commit(review);
         var digest = new AtomicReference<>("");
         Consumer<Effect> rules =
                 effect -> {
                     digest.set(ReviewStore.digest(decisions, effect.changes()));
-                    MergeRules.require(principal, open, review, seen, effect);
-                    MergeRules.requireSeen(
-                            principal, review, decisions, digest.get(), requested.ifDecisions());
+                    MergeRules.requireAllowed(principal, open, review, effect);
+                    seen.require(reviews.effects(), principal, open, review, request, effect);
                 };
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
 
@@ -293,7 +325,7 @@ final class MergeUseCases {
                                                 principal,
                                                 open,
                                                 review,
-                                                seen,
+                                                commit,
                                                 digest.get(),
                                                 gate.reason()));
         return ConflictViews.written(
@@ -336,18 +368,24 @@ final class MergeUseCases {
             MergeRequest request,
             Gate gate,
             MergeRequest.Progress progress) {
+        return turns.take(
+                graph.id(),
+                request.into(),
+                turn -> checked(principal, graph, request, gate, progress, turn));
+    }
+
+    private MergeOutcome checked(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Gate gate,
+            MergeRequest.Progress progress,
+            MergeTurns.Turn turn) {
         Review review = gate.review();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Effect effect =
-                    reviews.freshEffect(principal, graph, review, request)
-                            .orElseThrow(() ->
-                                    HedgerowException.of(
-                                            Failure.BRANCH_NOT_FOUND,
-                                            "A branch of the review %s was deleted"
-                                                    .formatted(review.id())));
+            Effect effect = reviews.effects().require(principal, graph, review, request);
             checkHead(request.into(), effect.into(), request.ifHeads().into());
             checkHead(request.from(), effect.from(), request.ifHeads().from());
-            gate.rules().accept(effect);
             if (effect.conflicts() > 0) {
                 // this result is not the final one, so its checks prove nothing
                 MergePreview preview =
@@ -360,6 +398,7 @@ final class MergeUseCases {
                 }
                 continue;
             }
+            gate.rules().accept(effect);
             checks.requirePassed(
                     principal,
                     graph,
@@ -379,6 +418,7 @@ final class MergeUseCases {
                 endBranch(graph, request, effect.from(), outcome);
                 return outcome;
             }
+            turn.overtaken();
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,

@@ -47,11 +47,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,38 +128,35 @@ final class ReviewChanges {
                             target.commit(),
                             merge.resolutions(),
                             captions);
-            ReviewIndex index =
-                    turns.take(
-                            version,
-                            () ->
-                                    Optional.ofNullable(indexes.getIfPresent(version))
-                                            .orElseGet(() -> {
-                                                ReviewIndex built =
-                                                        core.engine()
-                                                                .charged(
-                                                                        principal.account(),
-                                                                        () ->
-                                                                                ReviewIndex.of(
-                                                                                        graph,
-                                                                                        merge,
-                                                                                        target,
-                                                                                        source,
-                                                                                        new Captions(
-                                                                                                captions),
-                                                                                        CACHE_BYTES));
-                                                // the source can have got a commit meanwhile
-                                                if (built.preview()
-                                                        .from()
-                                                        .equals(source.commit())) {
-                                                    indexes.put(version, built);
-                                                }
-                                                return built;
-                                            }));
+            Supplier<ReviewIndex> build =
+                    () ->
+                            ReviewIndex.of(
+                                    graph,
+                                    merge,
+                                    target,
+                                    source,
+                                    new Captions(captions),
+                                    new Namesakes(core.queries(), principal, graph, target),
+                                    CACHE_BYTES);
+            ReviewIndex index = turns.take(version, () -> cached(principal, version, build));
             return core.engine()
                     .charged(
                             principal.account(),
                             () -> work.apply(new Opened(index, target, source)));
         }
+    }
+
+    private ReviewIndex cached(Principal principal, Version version, Supplier<ReviewIndex> build) {
+        ReviewIndex known = indexes.getIfPresent(version);
+        if (known != null) {
+            return known;
+        }
+        ReviewIndex built = core.engine().charged(principal.account(), build);
+        // the source can have got a commit meanwhile
+        if (built.preview().from().equals(version.from())) {
+            indexes.put(version, built);
+        }
+        return built;
     }
 
     private <T> T with(
@@ -226,7 +223,7 @@ final class ReviewChanges {
                                         0,
                                         Optional.empty());
                         MergePreview preview =
-                                graph.previewMerge(merge, page, opened.target().commit());
+                                graph.previewMerge(merge, page.visible(), opened.target().commit());
                         return diff(
                                 graph,
                                 preview,
@@ -292,7 +289,7 @@ final class ReviewChanges {
                 selection
                         .type()
                         .map(name ->
-                                schema.node(name).isPresent()
+                                schema.node(name).isPresent() || schema.edges(name).isEmpty()
                                         ? List.of(name)
                                         : schema.edges(name).stream().map(EdgeType::name).toList());
         return rows.subList(first, rows.size()).stream()
@@ -330,18 +327,13 @@ final class ReviewChanges {
                 request.intoCommit(),
                 (opened, _) -> {
                     ReviewIndex index = opened.index();
-                    List<Listed> all =
-                            index.rows().isEmpty()
-                                    ? ofTypes(index)
-                                    : index.groups().stream()
-                                            .map(group -> listed(opened, group))
-                                            .toList();
+                    List<ChangeGroups.Group> all = index.groups();
                     int place = request.page().after().map(id -> 1 + place(all, id)).orElse(0);
-                    Iterator<Listed> rest =
+                    Iterator<ChangeGroups.Group> rest =
                             all.subList(place, all.size()).stream()
                                     .filter(each ->
                                             request.label()
-                                                    .filter(each.hasLabel().negate())
+                                                    .filter(label -> !hasLabel(each, label))
                                                     .isEmpty())
                                     .iterator();
                     var groups = new ArrayList<ChangeView.Group>();
@@ -349,9 +341,14 @@ final class ReviewChanges {
                             rest.hasNext()
                                     && groups.size() < request.page().limit()
                                     && bytes < PAGE_BYTES; ) {
-                        Listed next = rest.next();
-                        groups.add(next.view().get());
+                        ChangeGroups.Group next = rest.next();
+                        groups.add(view(opened, next));
                         bytes += next.bytes();
+                        bytes +=
+                                next.rows().stream()
+                                        .limit(next.samples())
+                                        .mapToLong(Row::bytes)
+                                        .sum();
                     }
                     return new ChangeView.Groups(
                             index.preview().from().toString(),
@@ -362,11 +359,12 @@ final class ReviewChanges {
                 });
     }
 
-    /** A group whose samples, of so many bytes, are not read yet. */
-    private record Listed(
-            String id, Predicate<String> hasLabel, long bytes, Supplier<ChangeView.Group> view) {}
+    private static boolean hasLabel(ChangeGroups.Group group, String label) {
+        return group.id().equals(ChangeGroups.id(group.kind(), label))
+                || group.rows().stream().anyMatch(row -> row.label().equals(label));
+    }
 
-    private static int place(List<Listed> groups, String id) {
+    private static int place(List<ChangeGroups.Group> groups, String id) {
         return IntStream.range(0, groups.size())
                 .filter(place -> groups.get(place).id().equals(id))
                 .findFirst()
@@ -376,42 +374,39 @@ final class ReviewChanges {
                                 "The review has changed since the page before: read it from the beginning"));
     }
 
-    private static Listed listed(Opened opened, ChangeGroups.Group group) {
-        List<Row> samples = group.rows().subList(0, group.samples());
-        return new Listed(
+    private static ChangeView.Group view(Opened opened, ChangeGroups.Group group) {
+        List<History.Change> shown =
+                group.rows().stream()
+                        .limit(group.samples())
+                        .map(opened::show)
+                        .map(ReviewChanges::withoutVectors)
+                        .toList();
+        var lines =
+                shown.stream()
+                        .map(History.Change::line)
+                        .collect(Collectors.toCollection(ArrayList::new));
+        String op = RowViews.op(group.kind());
+        boolean hasSamples = !shown.isEmpty() && shown.size() < group.size();
+        if (group.isMany()) {
+            lines.addFirst(
+                    "%s %s%s"
+                            .formatted(
+                                    ChangeView.sign(op),
+                                    group.title().orElseThrow(),
+                                    hasSamples ? ", such as:" : ""));
+        } else if (hasSamples) {
+            lines.set(0, "%s (%s)".formatted(lines.getFirst(), group.title().orElseThrow()));
+        }
+        lines.addAll(group.values());
+        return new ChangeView.Group(
                 group.id(),
-                label -> group.rows().stream().anyMatch(row -> row.label().equals(label)),
-                samples.stream().mapToLong(Row::bytes).sum(),
-                () -> {
-                    List<History.Change> shown =
-                            samples.stream()
-                                    .map(opened::show)
-                                    .map(ReviewChanges::withoutVectors)
-                                    .toList();
-                    var lines =
-                            shown.stream()
-                                    .map(History.Change::line)
-                                    .collect(Collectors.toCollection(ArrayList::new));
-                    if (group.isMany()) {
-                        lines.addFirst(
-                                ChangeView.sign(RowViews.op(group.kind()))
-                                        + " "
-                                        + group.title().orElseThrow()
-                                        + ", such as:");
-                    } else if (group.samples() < group.rows().size()) {
-                        lines.set(
-                                0,
-                                "%s (%s)".formatted(lines.getFirst(), group.title().orElseThrow()));
-                    }
-                    return new ChangeView.Group(
-                            group.id(),
-                            RowViews.op(group.kind()),
-                            group.rows().size(),
-                            group.isMany(),
-                            group.title(),
-                            shown,
-                            String.join("\n    ", lines));
-                });
+                op,
+                group.size(),
+                group.isMany(),
+                group.title(),
+                shown,
+                group.values(),
+                String.join("\n    ", lines));
     }
 
     private static History.Change withoutVectors(History.Change change) {
@@ -442,49 +437,12 @@ final class ReviewChanges {
                 change.view());
     }
 
-    private static List<Listed> ofTypes(ReviewIndex index) {
-        var groups = new ArrayList<Listed>();
-        for (Change.Kind kind : ChangeGroups.ORDER) {
-            index.summary()
-                    .forEach((type, counts) -> {
-                        long rows =
-                                switch (kind) {
-                                    case DELETED -> counts.deleted();
-                                    case INSERTED -> counts.inserted();
-                                    case UPDATED -> counts.updated();
-                                };
-                        String id = ChangedRow.id(kind + type);
-                        String title =
-                                ChangeGroups.title(kind, rows, ValueTexts.escaped(type), "changes");
-                        if (rows > 0) {
-                            groups.add(
-                                    new Listed(
-                                            id,
-                                            type::equals,
-                                            0,
-                                            () ->
-                                                    new ChangeView.Group(
-                                                            id,
-                                                            RowViews.op(kind),
-                                                            rows,
-                                                            true,
-                                                            Optional.of(title),
-                                                            List.of(),
-                                                            ChangeView.sign(RowViews.op(kind))
-                                                                    + " "
-                                                                    + title)));
-                        }
-                    });
-        }
-        return groups;
-    }
-
     private static Difference.Selection ofGroup(
             ReviewIndex index, String id, Difference.Selection page) {
         return index.summary().keySet().stream()
                 .flatMap(type ->
-                        ChangeGroups.ORDER.stream()
-                                .filter(kind -> ChangedRow.id(kind + type).equals(id))
+                        Stream.of(Change.Kind.values())
+                                .filter(kind -> ChangeGroups.id(kind, type).equals(id))
                                 .map(kind ->
                                         new Difference.Selection(
                                                 Optional.of(type),

@@ -2,13 +2,9 @@ package dev.hedgerow.reviews;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.api.History;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.SavedQuery;
-import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
@@ -25,20 +21,13 @@ import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.reviews.MergeUseCases.Effect;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.Schema;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Computes what the merges of reviews would do. A result is kept while both branches and the
@@ -50,16 +39,20 @@ final class ReviewEffects {
 
     private static final int KEPT_MAX = 1_000;
 
-    /** Without a check to run, only the changes of saved queries are listed. */
+    private static final MergePreview.Page NONE =
+            new MergePreview.Page(Difference.Selection.first(0), 0, Optional.empty()).visible();
+
+    /** Only the changes of saved queries are listed. */
     private static final MergePreview.Page QUERIES =
             new MergePreview.Page(
-                    new Difference.Selection(
-                            Optional.of(Schema.QUERIES),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Integer.MAX_VALUE),
-                    0,
-                    Optional.empty());
+                            new Difference.Selection(
+                                    Optional.of(Schema.QUERIES),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Integer.MAX_VALUE),
+                            0,
+                            Optional.empty())
+                    .visible();
 
     private final Queries queries;
     private final Checks checks;
@@ -70,10 +63,20 @@ final class ReviewEffects {
 
     private record Key(GraphId graph, String review) {}
 
-    private record Kept(MergeRequest merge, Effect effect) {
+    /**
+     * @param epoch changes with an erasure, which edits commits
+     */
+    private record Kept(MergeRequest merge, long epoch, Effect effect) {
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
                     && merge.otherwise().equals(other.otherwise());
+        }
+    }
+
+    /** What the checks have found on the merge of two commits. */
+    private record Checked(CommitTimestamp from, CommitTimestamp into, Checks.Result result) {
+        boolean isAbout(Effect effect) {
+            return effect.from().equals(from) && effect.into().equals(into);
         }
     }
 
@@ -83,36 +86,58 @@ final class ReviewEffects {
     }
 
     /** What a merge would do now; empty if one of its branches was deleted. */
-    public Optional<Effect> of(
-            Principal principal, Graph graph, String review, MergeRequest merge) {
-        try {
+    Optional<Effect> of(Principal principal, Graph graph, String review, MergeRequest merge) {
+        return of(principal, graph, review, merge, false);
+    }
+
+    /**
+     * The same to act on, after another run of the checks, which can depend on the time.
+     *
+     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE if the schemas cannot be merged;
+     *     HISTORY_GONE
+     */
+    Effect require(Principal principal, Graph graph, Review review, MergeRequest merge) {
+        Effect effect =
+                of(principal, graph, review.id(), merge, true)
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.BRANCH_NOT_FOUND,
+                                        "A branch of the review %s was deleted"
+                                                .formatted(review.id())));
+        if (effect.isRefused()) {
+            Violation reason = effect.violations().getFirst();
+            throw HedgerowException.of(
+                    reason.place().equals("schema") ? Failure.WRONG_STATE : Failure.HISTORY_GONE,
+                    reason.problem());
+        }
+        return effect;
+    }
+
+    private Optional<Effect> of(
+            Principal principal, Graph graph, String review, MergeRequest merge, boolean isFresh) {
+        try (GraphView target = graph.view(new ViewAddress.Head(merge.into()))) {
             var key = new Key(graph.id(), review);
-            CommitTimestamp from = graph.head(merge.from());
-            CommitTimestamp into = graph.head(merge.into());
+            long epoch = target.lineage().epoch();
+            var heads =
+                    new Checked(graph.head(merge.from()), target.commit(), Checks.Result.PASSED);
             Optional<Effect> known =
                     Optional.ofNullable(kept.getIfPresent(key))
-                            .filter(each -> each.hasResolutionsOf(merge))
+                            .filter(each -> each.hasResolutionsOf(merge) && each.epoch() == epoch)
                             .map(Kept::effect)
-                            .filter(each ->
-                                    each.changes().isEmpty() != needsApprovals(graph, merge))
-                            .filter(each -> each.from().equals(from) && each.into().equals(into));
-            if (known.isPresent()) {
+                            .filter(heads::isAbout);
+            if (!isFresh && known.filter(each -> !each.checks().awaitsVectors()).isPresent()) {
                 return known;
             }
             Effect effect;
             try {
-                effect = compute(principal, graph, merge, into);
+                effect = compute(principal, graph, merge, heads, known);
             } catch (HedgerowException e) {
-                if (e.failure() != Failure.WRONG_STATE && e.failure() != Failure.HISTORY_GONE) {
+                if (!isRefusal(e)) {
                     throw e;
                 }
-                // with the earlier heads: newer ones could be mergeable, and no check has run on
-                // them
-                effect = refused(from, into, e);
+                effect = refused(heads.from(), heads.into(), e);
             }
-            if (!effect.checks().awaitsVectors()) {
-                kept.put(key, new Kept(merge, effect));
-            }
+            kept.put(key, new Kept(merge, epoch, effect));
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -122,9 +147,30 @@ final class ReviewEffects {
         }
     }
 
-    /** Makes the next {@link #of} compute the effect. */
-    public void forget(Graph graph, String review) {
-        kept.invalidate(new Key(graph.id(), review));
+    private static boolean isRefusal(HedgerowException e) {
+        return e.failure() == Failure.WRONG_STATE || e.failure() == Failure.HISTORY_GONE;
+    }
+
+    /**
+     * Whether a merge has the effect that it had when its review was opened. What it changes also
+     * depends on its target: a branch can hide a change that the target has too, or one that undoes
+     * a commit of another review, until the target moves.
+     */
+    boolean isAsOpened(
+            Principal principal, Graph graph, Review review, MergeRequest merge, Effect effect) {
+        if (effect.into().equals(review.intoCommit())) {
+            return true;
+        }
+        try {
+            MergePreview then =
+                    charged(principal, () -> graph.previewMerge(merge, NONE, review.intoCommit()));
+            return then.from().equals(effect.from()) && then.digest().equals(effect.changes());
+        } catch (HedgerowException e) {
+            if (isRefusal(e)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** An effect to show; empty while the node is too busy to compute it. */
@@ -139,56 +185,75 @@ final class ReviewEffects {
         }
     }
 
+    /**
+     * @param known an earlier result for these heads, of which only the checks can be outdated
+     */
     private Effect compute(
-            Principal principal, Graph graph, MergeRequest merge, CommitTimestamp into) {
-        String reason = "It was added while the merge was computed: try again";
-        if (!Checks.checks(GraphQueries.all(graph, new ViewAddress.Head(merge.into()), into))
-                .isEmpty()) {
-            try {
-                return charged(
-                        principal,
-                        () -> {
-                            Comparison.Versions versions =
-                                    queries.versions(graph, Optional.empty(), merge, MERGE_TIMEOUT);
-                            return effect(
-                                    principal,
-                                    graph,
-                                    merge,
-                                    versions.merge().orElseThrow(),
-                                    all -> checks.run(principal, graph, versions, all));
-                        });
-            } catch (HedgerowException e) {
-                if (e.failure() != Failure.LIMIT_EXCEEDED) {
-                    throw e;
-                }
-                reason = "The result of the merge does not fit into memory. " + e.getMessage();
-            }
-        }
-        String why = reason;
-        return charged(
-                principal,
-                () ->
-                        effect(
-                                principal,
-                                graph,
-                                merge,
-                                graph.previewMerge(merge, QUERIES),
-                                all -> Checks.Result.notRun(all, why)));
-    }
-
-    private Effect charged(Principal principal, Supplier<Effect> work) {
-        return queries.withMemory(principal.account(), account -> account.bind(work));
-    }
-
-    private Effect effect(
             Principal principal,
             Graph graph,
             MergeRequest merge,
-            MergePreview preview,
-            Function<List<SavedQuery>, Checks.Result> check) {
+            Checked heads,
+            Optional<Effect> known) {
+        Checked checked = check(principal, graph, merge, heads);
+        Effect effect =
+                known.filter(each -> checked.isAbout(each) && !each.isRefused())
+                        .orElseGet(() ->
+                                charged(
+                                        principal,
+                                        () -> unchecked(principal, graph, merge, checked.into())));
+        return effect.with(
+                checked.isAbout(effect)
+                        ? checked.result()
+                        : Checks.Result.notRun(
+                                saved(graph, merge, checked.into()),
+                                "The branch got a commit while the merge was computed: try again"));
+    }
+
+    private static List<SavedQuery> saved(Graph graph, MergeRequest merge, CommitTimestamp into) {
+        return GraphQueries.all(graph, new ViewAddress.Head(merge.into()), into);
+    }
+
+    /** Runs the checks on the newest commits, which can be later than the given heads. */
+    private Checked check(Principal principal, Graph graph, MergeRequest merge, Checked heads) {
+        List<SavedQuery> all = saved(graph, merge, heads.into());
+        if (Checks.checks(all).isEmpty()) {
+            return heads;
+        }
+        try {
+            return charged(
+                    principal,
+                    () -> {
+                        Comparison.Versions versions =
+                                queries.versions(graph, Optional.empty(), merge, MERGE_TIMEOUT);
+                        MergePreview merged = versions.merge().orElseThrow();
+                        return new Checked(
+                                merged.from(),
+                                merged.into(),
+                                checks.run(
+                                        principal,
+                                        graph,
+                                        versions,
+                                        saved(graph, merge, merged.into())));
+                    });
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.LIMIT_EXCEEDED) {
+                throw e;
+            }
+            String reason = "The result of the merge does not fit into memory. " + e.getMessage();
+            return new Checked(heads.from(), heads.into(), Checks.Result.notRun(all, reason));
+        }
+    }
+
+    private <T> T charged(Principal principal, Supplier<T> work) {
+        return queries.withMemory(principal.account(), account -> account.bind(work));
+    }
+
+    private Effect unchecked(
+            Principal principal, Graph graph, MergeRequest merge, CommitTimestamp into) {
+        MergePreview preview = graph.previewMerge(merge, QUERIES, into);
         Schema before;
         List<SavedQuery> all;
-        try (GraphView view = graph.view(new ViewAddress.Head(merge.into()), preview.into())) {
+        try (GraphView view = graph.view(new ViewAddress.Head(merge.into()), into)) {
             before = view.schema();
             all = GraphQueries.all(view);
         }
@@ -198,63 +263,13 @@ final class ReviewEffects {
                 preview.counts(),
                 preview.inConflict(),
                 preview.violations(),
-                check.apply(all),
+                Checks.Result.PASSED,
                 Checks.changed(preview, before, all),
                 preview.schemaSteps(),
                 preview.schemaSteps().isEmpty()
                         ? List.of()
                         : broken(principal, before, preview.schema(), all),
-                needsApprovals(graph, merge) ? changes(graph, merge, preview) : "");
-    }
-
-    private static boolean needsApprovals(Graph graph, MergeRequest merge) {
-        return graph.branch(merge.into()).rules().approvals() > 0;
-    }
-
-    /**
-     * What a merge changes also depends on its target: it can hide a change that the target has
-     * too, or one that undoes a commit of another review, until the target changes.
-     */
-    private static String changes(Graph graph, MergeRequest merge, MergePreview shown) {
-        var sum = new AtomicReference<>(BigInteger.ZERO);
-        MergePreview.Visitor visitor =
-                (position, change, _) -> {
-                    byte[] one =
-                            Digests.sha256(
-                                    JsonMapper.shared()
-                                            .writeValueAsString(
-                                                    List.of(
-                                                            position.bytes(),
-                                                            change.kind(),
-                                                            updated(change))));
-                    // changes come in any order
-                    sum.accumulateAndGet(new BigInteger(1, one), BigInteger::add);
-                };
-        var _ =
-                graph.previewMerge(
-                        merge,
-                        new MergePreview.Page(
-                                Difference.Selection.first(0),
-                                0,
-                                Optional.empty(),
-                                Optional.of(visitor)),
-                        shown.into());
-        return "%s %d %s".formatted(sum, shown.counts().total(), shown.schemaSteps());
-    }
-
-    /** The new values of an update. Those of an insertion follow from the commit. */
-    private static List<?> updated(Change change) {
-        if (change.kind() != Change.Kind.UPDATED) {
-            return List.of();
-        }
-        History.Change row = RowViews.changes(List.of(change)).getFirst();
-        var before = row.before().orElseThrow();
-        var after = row.data().orElseThrow();
-        var differing = new TreeMap<String, @Nullable Object>();
-        Stream.concat(before.keySet().stream(), after.keySet().stream())
-                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .forEach(name -> differing.put(name, after.get(name)));
-        return List.of(differing, row.entity());
+                preview.digest());
     }
 
     /** The schemas cannot be merged or the merge base is gone, so nothing else can be computed. */

@@ -6,7 +6,6 @@ import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.graph.Change;
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
@@ -28,18 +27,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that the merge of two commits changes, without their values: those are read from the two
- * branches when a page needs them. Immutable.
+ * The rows that queries read differently after the merge of two commits, without their values:
+ * those are read from the two branches when a page needs them. Immutable.
  *
  * @param preview lists no changes
  * @param rows in the order of their positions; empty if there are too many for the memory
- * @param labels all that the rows have before or after the merge; the empty text for a node without
- *     one
  * @param bytes its approximate heap
  */
 record ReviewIndex(
@@ -48,7 +45,6 @@ record ReviewIndex(
         List<ChangeGroups.Group> groups,
         Captions captions,
         Map<String, Counts> summary,
-        Set<String> labels,
         long bytes) {
     /** With its keys, its caption and its places in lists and maps. */
     private static final int ROW_BYTES = 600;
@@ -68,6 +64,32 @@ record ReviewIndex(
             String effect,
             long bytes,
             @Nullable Change kept) {
+        static Row of(Key position, ChangedRow row, long bytes, @Nullable Change kept) {
+            return of(position, row, bytes, kept, text -> text);
+        }
+
+        /**
+         * @param shared interns a text
+         */
+        private static Row of(
+                Key position,
+                ChangedRow row,
+                long bytes,
+                @Nullable Change kept,
+                UnaryOperator<String> shared) {
+            Change change = row.change();
+            return new Row(
+                    position,
+                    ChangedRow.id(change.key()),
+                    change.key(),
+                    row.nodes(),
+                    change.kind(),
+                    shared.apply(row.label()),
+                    shared.apply(change.kind() == Change.Kind.UPDATED ? row.effect() : ""),
+                    bytes,
+                    kept);
+        }
+
         boolean isEdge() {
             return key instanceof EntityKey.EdgeKey;
         }
@@ -106,14 +128,15 @@ record ReviewIndex(
             GraphView target,
             GraphView source,
             Captions captions,
+            Captions.Census census,
             long bytesMax) {
         var collector = new Collector(target, source, captions, bytesMax);
-        var nothing =
-                new MergePreview.Page(
-                        Difference.Selection.first(0), 0, Optional.empty(), Optional.of(collector));
-        MergePreview preview = graph.previewMerge(merge, nothing, target.commit());
+        MergePreview preview =
+                graph.previewMerge(merge, MergePreview.Page.visiting(collector), target.commit());
         if (collector.isFull) {
-            return without(preview);
+            collector.rows.clear();
+            ResourceAccount.current().release(collector.reserved);
+            return byType(graph, merge, target);
         }
         List<Row> rows = List.copyOf(collector.rows.values());
         var tally = new dev.hedgerow.graph.Counts.Tally();
@@ -126,7 +149,10 @@ record ReviewIndex(
                                 label,
                                 new Counts(count.inserted(), count.updated(), count.deleted())));
         List<ChangeGroups.Group> groups =
-                ChangeGroups.of(rows, captions.complete(List.of(target, source)));
+                new ChangeGroups(
+                                captions.complete(List.of(target, source)).distinguish(census),
+                                row -> row.read(target, source))
+                        .of(rows);
         // ids are short, so that an author can make two alike
         List<String> ids =
                 Stream.concat(
@@ -136,26 +162,35 @@ record ReviewIndex(
                                         .map(ChangeGroups.Group::id))
                         .toList();
         return Set.copyOf(ids).size() < ids.size()
-                ? without(preview)
+                ? byType(graph, merge, target)
                 : new ReviewIndex(
                         preview,
                         Optional.of(rows),
                         groups,
                         captions,
                         summary,
-                        collector.labels,
-                        collector.bytes + ROW_BYTES);
+                        collector.reserved + bytes(groups));
     }
 
-    private static ReviewIndex without(MergePreview preview) {
+    /** Computes the merge again, and keeps only what its groups say. */
+    private static ReviewIndex byType(Graph graph, MergeRequest merge, GraphView target) {
+        var captions = new Captions(Map.of());
+        var types = new ChangeGroups.ByType(captions);
+        MergePreview preview =
+                graph.previewMerge(merge, MergePreview.Page.visiting(types), target.commit());
+        Map<String, Counts> summary = GraphViews.counts(preview.counts());
+        List<ChangeGroups.Group> groups = types.groups(summary);
+        long queries =
+                groups.stream()
+                        .flatMap(group -> group.rows().stream())
+                        .mapToLong(row -> ROW_BYTES + 2 * row.bytes())
+                        .sum();
         return new ReviewIndex(
-                preview,
-                Optional.empty(),
-                List.of(),
-                new Captions(Map.of()),
-                GraphViews.counts(preview.counts()),
-                Set.of(),
-                ROW_BYTES);
+                preview, Optional.empty(), groups, captions, summary, bytes(groups) + queries);
+    }
+
+    private static long bytes(List<ChangeGroups.Group> groups) {
+        return ROW_BYTES + groups.stream().mapToLong(ChangeGroups.Group::bytes).sum();
     }
 
     private static final class Collector implements MergePreview.Visitor {
@@ -164,9 +199,8 @@ record ReviewIndex(
         private final Captions captions;
         private final long bytesMax;
         private final Map<Key, Row> rows = new TreeMap<>();
-        private final Set<String> labels = new TreeSet<>();
         private final Map<String, String> shared = new HashMap<>();
-        private long bytes;
+        private long reserved;
         private boolean isFull;
 
         Collector(GraphView target, GraphView source, Captions captions, long bytesMax) {
@@ -189,48 +223,32 @@ record ReviewIndex(
                                     read.before().equals(row.before())
                                             && read.after().equals(row.after()))
                             .isPresent();
-            String effect = change.kind() == Change.Kind.UPDATED ? row.effect() : "";
-            long needed =
+            Row indexed = Row.of(position, row, values, isReadable ? null : change, this::shared);
+            reserve(
                     ROW_BYTES
                             + 3L * position.bytes().length
-                            + (isReadable ? 0 : ROW_BYTES + 2 * values)
-                            + Stream.of(row.label(), effect)
-                                    .filter(text -> !shared.containsKey(text))
-                                    .mapToLong(text -> 4L * text.length())
-                                    .sum();
-            isFull = !reserve(needed);
+                            + (isReadable ? 0 : ROW_BYTES + 2 * values));
             if (!isFull) {
                 captions.add(row);
-                Stream.concat(row.before().stream(), row.after().stream())
-                        .forEach(state ->
-                                labels.addAll(
-                                        state.labels().isEmpty() ? List.of("") : state.labels()));
-                rows.put(
-                        position,
-                        new Row(
-                                position,
-                                ChangedRow.id(change.key()),
-                                change.key(),
-                                row.nodes(),
-                                change.kind(),
-                                shared(row.label()),
-                                shared(effect),
-                                values,
-                                isReadable ? null : change));
+                rows.put(position, indexed);
             }
         }
 
         private String shared(String text) {
-            return shared.computeIfAbsent(text, _ -> text);
+            return shared.computeIfAbsent(
+                    text,
+                    _ -> {
+                        reserve(4L * text.length());
+                        return text;
+                    });
         }
 
-        private boolean reserve(long more) {
-            bytes += more;
-            if (bytes > bytesMax) {
-                return false;
+        private void reserve(long more) {
+            isFull |= reserved + more > bytesMax;
+            if (!isFull) {
+                ResourceAccount.current().reserve(more);
+                reserved += more;
             }
-            ResourceAccount.current().reserve(more);
-            return true;
         }
     }
 

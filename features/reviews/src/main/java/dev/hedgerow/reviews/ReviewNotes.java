@@ -33,6 +33,7 @@ import java.util.stream.IntStream;
  * 'held' graph branch           who has returned, trimmed or rejected a review of the branch
  * 'merge-rule' graph branch     rows, deletions, both per hour, labels or null, who has set it
  * 'merge-usage' graph branch    (minute, rows, deletions)… of the last hour
+ * 'merge-turn' graph branch     holder and end of the lease of {@link MergeTurns}
  * </pre>
  */
 final class ReviewNotes {
@@ -43,8 +44,9 @@ final class ReviewNotes {
     private static final String APPROVALS = "approvals";
     private static final String RULE = "merge-rule";
     private static final String USAGE = "merge-usage";
+    private static final String TURN = "merge-turn";
     private static final List<String> KINDS =
-            List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS);
+            List.of(LEFT_OUT, NOT_AUTOMATIC, HELD, RULE, USAGE, APPROVALS, TURN);
     private static final int REASON = 2;
     private static final int LINES = 4;
     private static final String ERASED = "[erased]";
@@ -62,7 +64,7 @@ final class ReviewNotes {
     static List<Graphs.Attachment> attachments() {
         // the users of another fleet are not those who have approved
         return KINDS.stream()
-                .filter(kind -> !kind.equals(APPROVALS))
+                .filter(kind -> !kind.equals(APPROVALS) && !kind.equals(TURN))
                 .map(kind ->
                         new Graphs.Attachment(
                                 kind,
@@ -92,8 +94,12 @@ final class ReviewNotes {
                         isErased);
     }
 
+    static Key turn(GraphId graph, String branch) {
+        return SERVICE.key(TURN, graph.value(), branch);
+    }
+
     static void branchDeleted(Transaction tx, GraphId graph, String branch) {
-        List.of(HELD, RULE, USAGE)
+        List.of(HELD, RULE, USAGE, TURN)
                 .forEach(kind -> tx.delete(SERVICE.key(kind, graph.value(), branch)));
     }
 

@@ -154,7 +154,8 @@ final class ReviewStore {
                         back.map(each -> each.at().toEpochMilli()).orElse(null),
                         back.map(Return::message).orElse(null),
                         end.map(End::reason).orElse(null),
-                        review.revised()));
+                        review.revised(),
+                        review.intoCommit()));
         Key open = open(graph, review.from(), review.into());
         if (review.state().isOpen()) {
             tx.put(open, Tuple.of(review.id()));
@@ -188,6 +189,8 @@ final class ReviewStore {
                                         asked.author(),
                                         asked.created(),
                                         asked.commit(),
+                                        // asking again must not renew what a merge is bound to
+                                        known.intoCommit(),
                                         known.revised() || !known.commit().equals(asked.commit()),
                                         State.OPEN,
                                         known.returned(),
@@ -264,7 +267,7 @@ final class ReviewStore {
     }
 
     /**
-     * A digest of what a reviewer has seen besides the commit; empty if there is nothing.
+     * A digest of what a reviewer has seen besides the commit.
      *
      * @param changes {@link MergeUseCases.Effect#changes}
      */
@@ -278,13 +281,11 @@ final class ReviewStore {
                                                         each.conflict(),
                                                         DecisionCodec.encode(each)))
                                         .toList());
-        return decisions.isEmpty() && changes.isEmpty()
-                ? ""
-                : HexFormat.of()
-                        .formatHex(
-                                Digests.sha256(HexFormat.of().formatHex(all.encode()) + changes),
-                                0,
-                                DIGEST_BYTES);
+        return HexFormat.of()
+                .formatHex(
+                        Digests.sha256(HexFormat.of().formatHex(all.encode()) + changes),
+                        0,
+                        DIGEST_BYTES);
     }
 
     public static void put(Transaction tx, GraphId graph, String review, Decision decision) {
@@ -368,6 +369,8 @@ final class ReviewStore {
                 row.string(3),
                 Instant.ofEpochMilli(row.number(4)),
                 row.stamp(5),
+                // an older row lacks it, and the commit of the source is from before the opening
+                row.stamp(row.size() > 16 ? 16 : 5),
                 row.bool(15),
                 State.valueOf(row.string(6)),
                 back,

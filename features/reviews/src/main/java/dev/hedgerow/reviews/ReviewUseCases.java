@@ -92,6 +92,7 @@ public final class ReviewUseCases {
      * @param id {@code rv_…}; sorts by age
      * @param author who asked
      * @param commit the newest commit of {@code from} when the author asked
+     * @param intoCommit the newest commit of {@code into} when the author first asked
      * @param revised whether the author has asked again with another commit
      */
     public record Review(
@@ -103,6 +104,7 @@ public final class ReviewUseCases {
             String author,
             Instant created,
             CommitTimestamp commit,
+            CommitTimestamp intoCommit,
             boolean revised,
             State state,
             Optional<Return> returned,
@@ -115,7 +117,18 @@ public final class ReviewUseCases {
 
         private Review in(State next, Optional<Return> back, Optional<End> ended) {
             return new Review(
-                    id, from, into, title, message, author, created, commit, revised, next, back,
+                    id,
+                    from,
+                    into,
+                    title,
+                    message,
+                    author,
+                    created,
+                    commit,
+                    intoCommit,
+                    revised,
+                    next,
+                    back,
                     ended);
         }
 
@@ -185,6 +198,7 @@ public final class ReviewUseCases {
                         principal.actor(),
                         now(),
                         open.head(request.from()),
+                        open.head(request.into()),
                         false,
                         State.OPEN,
                         Optional.empty(),
@@ -303,13 +317,6 @@ public final class ReviewUseCases {
         }
     }
 
-    /** Runs the checks again, since they can depend on the time. Empty if a branch was deleted. */
-    Optional<MergeUseCases.Effect> freshEffect(
-            Principal principal, Graph graph, Review review, MergeRequest merge) {
-        effects.forget(graph, review.id());
-        return effects.of(principal, graph, review.id(), merge);
-    }
-
     Map<String, Decision> decisions(Graph graph, Review review) {
         try (var snapshot = core.store().snapshot()) {
             return ReviewStore.decisions(snapshot, graph.id(), review.id());
@@ -335,19 +342,10 @@ public final class ReviewUseCases {
             Optional<String> key) {
         Graph open = authorizer.graph(principal, Privilege.APPROVE, "approve a review", graph);
         Review review = find(open, id);
-        String changes =
-                effects.of(principal, open, id, merge(review, decisions(open, review)))
-                        .map(MergeUseCases.Effect::changes)
-                        .orElse("");
-        var _ =
-                change(
-                        principal,
-                        graph,
-                        id,
-                        new Action("approve a review", seen.toString(), key),
-                        (tx, changed) ->
-                                approvals.add(
-                                        tx, principal, open, changed.review(), seen, changes));
+        var approval =
+                approvals.of(effects, principal, open, review, decisions(open, review), seen);
+        var action = new Action("approve a review", seen.toString(), key);
+        var _ = change(principal, graph, id, action, (tx, now) -> approval.apply(tx, now.review()));
         return get(principal, graph, id);
     }
 

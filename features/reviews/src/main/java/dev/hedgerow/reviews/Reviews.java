@@ -37,7 +37,7 @@ public final class Reviews implements Feature {
         core.branches().include(part);
         core.actions().add("promote", promotions, promotions::request);
         var merges = new MergeUseCases(core, authorizer, reviews, core.branches(), checks);
-        automatic = new AutomaticMerges(core, reviews, merges, changes);
+        automatic = new AutomaticMerges(core, reviews, merges);
         var stored = new GraphQueryUseCases(core, authorizer, reviews);
         var releases = new ReleaseUseCases(core, authorizer, core.once(), promotions);
         var target =

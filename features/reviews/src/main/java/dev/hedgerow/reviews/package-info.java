@@ -4,9 +4,9 @@
  *
  * <p>Key {@code (review, graph, id)} in subspace 20; value {@code (from, into, message, author,
  * created, commit of from, state, ended by, ended, merge commit, title, returned by, returned,
- * return message, reason for closing)}, with times in milliseconds and null for what is not known.
- * An open or returned review also has the key {@code (open-review, graph, from, into)} with its id,
- * so that two branches have at most one.
+ * return message, reason for closing, revised, first commit of into)}, with times in milliseconds
+ * and null for what is not known. An open or returned review also has the key {@code (open-review,
+ * graph, from, into)} with its id, so that two branches have at most one.
  *
  * <p>Key {@code (review-decision, graph, id, conflict)}; value {@code (digest of the conflict's
  * three values, choice, value or null, actor, time)}.

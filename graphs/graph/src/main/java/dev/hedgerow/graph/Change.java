@@ -5,6 +5,7 @@ import dev.hedgerow.schema.Schema;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** One changed node or edge of a commit. */
 public sealed interface Change {
@@ -18,6 +19,37 @@ public sealed interface Change {
         return switch (this) {
             case OfNode node -> node.before().map(Node::values);
             case OfEdge edge -> edge.before().map(Edge::values);
+        };
+    }
+
+    /** The values by number after the change; empty for a deletion. */
+    default Optional<Map<Integer, Object>> newValues() {
+        return switch (this) {
+            case OfNode node -> node.after().map(Node::values);
+            case OfEdge edge -> edge.after().map(Edge::values);
+        };
+    }
+
+    /**
+     * The change between two states of a {@link Node} or an {@link Edge}, which can have different
+     * schemas. At least one of them exists, and the later one gives the key.
+     */
+    static Change between(@Nullable Object before, @Nullable Object after) {
+        Kind kind = before == null ? Kind.INSERTED : after == null ? Kind.DELETED : Kind.UPDATED;
+        return switch (after == null ? before : after) {
+            case Node node ->
+                    new OfNode(
+                            kind,
+                            node.entity(),
+                            Optional.ofNullable((Node) before),
+                            Optional.ofNullable((Node) after));
+            case Edge edge ->
+                    new OfEdge(
+                            kind,
+                            edge.entity(),
+                            Optional.ofNullable((Edge) before),
+                            Optional.ofNullable((Edge) after));
+            case null, default -> throw new IllegalArgumentException("expected a node or an edge");
         };
     }
 

@@ -25,6 +25,8 @@ import java.util.function.Predicate;
  * @param conflicts a page of the conflicts without a resolution, ordered by id
  * @param inConflict the number of these conflicts
  * @param violations why the merge would be refused even without a conflict
+ * @param digest of all {@linkplain Page#isVisible visible} changes and the schema steps, in
+ *     hexadecimal; empty for a preview of the stored changes
  */
 public record MergePreview(
         CommitTimestamp from,
@@ -36,7 +38,8 @@ public record MergePreview(
         Optional<String> next,
         List<MergeConflict> conflicts,
         long inConflict,
-        List<Violation> violations) {
+        List<Violation> violations,
+        String digest) {
     public static final int CHANGES_MAX = 1_000;
 
     /** The same preview with fewer changes. */
@@ -51,7 +54,8 @@ public record MergePreview(
                 next,
                 conflicts,
                 inConflict,
-                violations);
+                violations,
+                digest);
     }
 
     /** The approximate heap of the listed changes. */
@@ -75,14 +79,30 @@ public record MergePreview(
      * @param conflicts the maximum number of conflicts
      * @param after the id of a conflict; only later ones are listed
      * @param visitor also gets the changes that are not listed
+     * @param isVisible whether the changes are the difference between what queries read before and
+     *     after the merge, each state under its own schema. Otherwise they are the rows that the
+     *     merge writes, under the schema after it.
      */
     public record Page(
             Difference.Selection changes,
             int conflicts,
             Optional<String> after,
-            Optional<Visitor> visitor) {
+            Optional<Visitor> visitor,
+            boolean isVisible) {
+        /** A page of the stored changes. */
         public Page(Difference.Selection changes, int conflicts, Optional<String> after) {
-            this(changes, conflicts, after, Optional.empty());
+            this(changes, conflicts, after, Optional.empty(), false);
+        }
+
+        /** No page, but all visible changes for a visitor. It can get a change twice. */
+        public static Page visiting(Visitor visitor) {
+            return new Page(
+                    Difference.Selection.first(0), 0, Optional.empty(), Optional.of(visitor), true);
+        }
+
+        /** The same page of the visible changes. */
+        public Page visible() {
+            return new Page(changes, conflicts, after, visitor, true);
         }
 
         /** The first changes and conflicts. */

@@ -58,6 +58,8 @@ public record OpenRow(
     private static final int CAPTION_CHARACTERS = 60;
     private static final Pattern UUID_TEXT =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}");
+    private static final Pattern TIME_TEXT =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[-+:.\\dZ]{2,24}");
     private static final List<String> NAMING = List.of("name", "title", "id", "uuid");
 
     public OpenRow {
@@ -279,16 +281,35 @@ public record OpenRow(
         return labels.isEmpty() ? NODE : labels.getFirst();
     }
 
-    /** The row for people: {@code Entity {name: "Ada"}}. */
+    /** Whether a value is a UUID or a timestamp as text, which tells a person nothing. */
+    private static boolean isOpaque(Object value) {
+        return value instanceof String text
+                && (UUID_TEXT.matcher(text).matches() || TIME_TEXT.matcher(text).matches());
+    }
+
+    private static String beginning(String text) {
+        return text.codePointCount(0, text.length()) <= CAPTION_CHARACTERS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, CAPTION_CHARACTERS)) + "…";
+    }
+
+    /**
+     * The row for people: {@code Entity {name: "Ada"}}. A row that only a UUID names shows the
+     * beginning of its longest string.
+     */
     public String caption() {
         Map<String, Object> naming = naming();
-        if (naming.isEmpty()) {
+        if (naming.values().stream().allMatch(OpenRow::isOpaque)) {
             properties.entrySet().stream()
                     .filter(each ->
                             each.getValue() instanceof String text
-                                    && text.length() <= CAPTION_CHARACTERS)
-                    .findFirst()
-                    .ifPresent(each -> naming.put(each.getKey(), each.getValue()));
+                                    && !text.isBlank()
+                                    && !isOpaque(text))
+                    .max(Comparator.comparingInt(each -> each.getValue().toString().length()))
+                    .ifPresent(each -> {
+                        naming.clear();
+                        naming.put(each.getKey(), beginning(each.getValue().toString()));
+                    });
         }
         String label = type();
         return naming.isEmpty()

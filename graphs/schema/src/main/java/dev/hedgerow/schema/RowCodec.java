@@ -48,6 +48,16 @@ public final class RowCodec {
         return Tuple.ofAll(elements);
     }
 
+    /** Encodes typed values after their names, for digests. Nothing decodes the result. */
+    public static Tuple encodeByName(Map<String, Object> values) {
+        List<Object> elements = new ArrayList<>(2 * values.size());
+        values.forEach((name, value) -> {
+            elements.add(name);
+            elements.add(TupleConverter.element(value));
+        });
+        return Tuple.ofAll(elements);
+    }
+
     /**
      * Decodes the values by number, without nulls; must not be modified. A property that was added
      * after the row was written has its filler. Values of properties that the type does not have

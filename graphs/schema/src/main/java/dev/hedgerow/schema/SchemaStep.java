@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.schema.language.Printer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,9 +88,7 @@ public sealed interface SchemaStep {
             case ChangeEnds _ -> "Existing rows and queries stay as they are.";
             case DropType _ -> "Only earlier commits have its rows. Queries with its name fail.";
             case AddProperty(_, Property property) ->
-                    property.filler().isPresent()
-                            ? "Existing rows get its default."
-                            : "Existing rows have null.";
+                    "Existing rows have %s.".formatted(literal(property.filler()));
             case RenameProperty(_, Property before, _) ->
                     "Its values stay. Queries with the name %s fail.".formatted(before.name());
             case DropProperty _ ->
@@ -124,7 +123,7 @@ public sealed interface SchemaStep {
     record AddType(EntityType type) implements SchemaStep {
         @Override
         public String toString() {
-            return "add " + type;
+            return "add " + type + Printer.annotated(type.annotations(), type.properties());
         }
     }
 
@@ -168,7 +167,13 @@ public sealed interface SchemaStep {
     record AddProperty(EntityType type, Property property) implements SchemaStep {
         @Override
         public String toString() {
-            return "add " + type.name() + "." + property;
+            return "add %s.%s%s"
+                    .formatted(
+                            type.name(),
+                            Printer.declaration(property),
+                            property.filler().equals(property.defaultValue())
+                                    ? ""
+                                    : ", " + literal(property.filler()) + " in existing rows");
         }
     }
 
@@ -234,7 +239,7 @@ public sealed interface SchemaStep {
             return (before.isPresent() ? "convert " : "add ")
                     + type.name()
                     + "."
-                    + property
+                    + Printer.declaration(property)
                     + before.map(old -> ", before " + old.type() + (old.nullable() ? "?" : ""))
                             .orElse("")
                     + expression.map(text -> ", computed as " + text).orElse("");
@@ -306,10 +311,16 @@ public sealed interface SchemaStep {
     }
 
     /** Changes the default for new rows. */
-    record ChangeDefault(EntityType type, Property property) implements SchemaStep {
+    record ChangeDefault(EntityType type, Property property, Optional<Object> before)
+            implements SchemaStep {
         @Override
         public String toString() {
-            return "change the default of " + type.name() + "." + property.name();
+            return "change the default of %s.%s to %s, before %s"
+                    .formatted(
+                            type.name(),
+                            property.name(),
+                            literal(property.defaultValue()),
+                            literal(before));
         }
     }
 
@@ -405,6 +416,10 @@ public sealed interface SchemaStep {
             return "let %s implement %s, before %s"
                     .formatted(type.name(), listed(type.interfaces()), listed(before));
         }
+    }
+
+    private static String literal(Optional<Object> value) {
+        return value.map(Printer::plain).orElse("null");
     }
 
     private static String listed(List<?> parts) {

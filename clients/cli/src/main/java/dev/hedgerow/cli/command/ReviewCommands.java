@@ -222,11 +222,12 @@ public final class ReviewCommands implements PlainCommand.Group {
                     .formatted(review.graph(), review.id());
         }
         String merge =
-                "hedgerow review merge %s %s --if-from %s"
-                                .formatted(review.graph(), review.id(), effect.fromCommit())
-                        + (effect.decisions().isEmpty()
-                                ? ""
-                                : " --if-decisions " + effect.decisions());
+                "hedgerow review merge %s %s --if-from %s --if-decisions %s"
+                        .formatted(
+                                review.graph(),
+                                review.id(),
+                                effect.fromCommit(),
+                                effect.decisions());
         if (review.approvals().filter(all -> all.users().size() < all.needed()).isPresent()) {
             return "Approve it with: " + merge.replace("review merge", "review approve");
         }
@@ -464,7 +465,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                             names = "--if-decisions",
                             paramLabel = "DIGEST",
                             description =
-                                    "The decisions that 'review show' has shown; needed if others made some")
+                                    "The changes and decisions that 'review show' has shown; default: those of the opening")
                     Optional<String> ifDecisions) {
         var merge = new Review.MergeReview(ifFrom, Optional.empty(), ifDecisions, message, reason);
         return session.answer(

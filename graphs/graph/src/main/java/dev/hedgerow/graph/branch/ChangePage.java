@@ -34,6 +34,15 @@ public final class ChangePage {
     /** The first position that did not fit. */
     private @Nullable Key end;
 
+    /** Receives changes, whose values it may not need. */
+    @FunctionalInterface
+    public interface Sink {
+        /**
+         * @param schema has the type of the row
+         */
+        void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> change);
+    }
+
     /**
      * @throws HedgerowException INVALID_REQUEST for a position that no page has returned
      */

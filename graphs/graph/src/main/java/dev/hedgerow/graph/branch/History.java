@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
@@ -75,6 +76,42 @@ public final class History {
             }
         }
         return commits;
+    }
+
+    /**
+     * The newest commit of a view that can have changed what a query reads of a row. That is the
+     * commit that wrote it, unless the schema has redefined its type since: then it is the last
+     * change of the schema.
+     *
+     * @param written the version of the row
+     */
+    static Commit lastChange(
+            GraphContext context, BranchSnapshot view, Ref row, CommitTimestamp written) {
+        int schemaVersion = view.branch().schemaVersion();
+        LongFunction<Commit> upTo =
+                time -> log(view, Optional.of(new CommitTimestamp(time).next()), 1).getFirst();
+        Commit writer = upTo.apply(written.value());
+        if (writer.schemaVersion() == schemaVersion
+                || !context.history()
+                        .isRedefined(
+                                context.rows(writer.schemaVersion()).schema(),
+                                context.rows(schemaVersion).schema(),
+                                row.type())) {
+            return writer;
+        }
+        // the versions of a branch only grow, so bisection finds the first commit with this one
+        long earlier = written.value();
+        Commit first = log(view, Optional.empty(), 1).getFirst();
+        while (earlier + 1 < first.id().value()) {
+            long middle = earlier + (first.id().value() - earlier) / 2;
+            Commit found = upTo.apply(middle);
+            if (found.schemaVersion() >= schemaVersion) {
+                first = found;
+            } else {
+                earlier = middle;
+            }
+        }
+        return first;
     }
 
     public List<Commit.Changes> feed(String branch, CommitTimestamp after, int limit) {

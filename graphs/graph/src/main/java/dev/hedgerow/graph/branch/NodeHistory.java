@@ -13,17 +13,21 @@ import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of one node. A row has the commit that wrote it, so the state before it is read just
- * before that commit. Only the deletion of a node has no row, and is searched in the log.
+ * before that commit. Only the deletion of a node has no row, and is searched in the log. A schema
+ * change that gives the node a default, or converts, renames or drops a value, is a change too.
  *
  * <p>A merge writes the rows of the merged branch again. The changes that it contains are those on
  * the merged branch which the target did not contain before it.
@@ -118,16 +122,20 @@ public final class NodeHistory {
      * @param number of the type at the head. An earlier type of the same name can have another key.
      */
     private record Subject(NodeKey node, Optional<Integer> number) {
-        boolean isIn(Schema schema) {
-            return schema.node(node.type())
-                    .filter(type -> number.orElse(type.number()) == type.number())
-                    .isPresent();
+        /** The key in a schema, where the type can have an earlier name. */
+        Optional<NodeKey> in(Schema schema) {
+            return number.<EntityType>flatMap(schema::find)
+                    .or(() -> schema.node(node.type()).filter(_ -> number.isEmpty()))
+                    .map(type -> new NodeKey(type.name(), node.key()));
         }
     }
 
     /** The node at a time. */
     private sealed interface State {
-        record Present(Node node) implements State {}
+        /**
+         * @param changed see {@link History#lastChange}
+         */
+        record Present(Node node, Commit changed) implements State {}
 
         record Absent() implements State {}
 
@@ -136,7 +144,7 @@ public final class NodeHistory {
     }
 
     /** A commit that deleted the node, which was there before. */
-    private record Deletion(NodeChange change, Node node) {}
+    private record Deletion(NodeChange change, State.Present before) {}
 
     /** The changes of a node on one branch, from the newest to the first that is known. */
     private final class Walk {
@@ -159,14 +167,15 @@ public final class NodeHistory {
                     case State.Gone _ -> {
                         return changes;
                     }
-                    case State.Present(Node node) -> {
-                        Commit commit = commit(node.version());
+                    case State.Present(Node node, Commit commit) -> {
                         if (isKnown.test(commit)) {
                             return changes;
                         }
-                        at = previous(node.version());
+                        at = previous(commit.id());
                         state = read(at);
-                        changes.add(written(commit, node, state));
+                        if (commit.id().equals(node.version()) || !readsAlike(state, node)) {
+                            changes.add(written(commit, node, state));
+                        }
                     }
                     case State.Absent _ -> {
                         Deletion deletion = deletion(at);
@@ -175,7 +184,7 @@ public final class NodeHistory {
                         }
                         changes.add(deletion.change());
                         at = previous(deletion.change().commit().id());
-                        state = new State.Present(deletion.node());
+                        state = deletion.before();
                     }
                 }
             }
@@ -184,7 +193,7 @@ public final class NodeHistory {
 
         private NodeChange written(Commit commit, Node node, State before) {
             Optional<Node> old =
-                    before instanceof State.Present(Node present)
+                    before instanceof State.Present(Node present, _)
                             ? Optional.of(present)
                             : Optional.empty();
             var kind = before instanceof State.Absent ? Change.Kind.INSERTED : Change.Kind.UPDATED;
@@ -195,20 +204,33 @@ public final class NodeHistory {
                     List.of());
         }
 
-        private Commit commit(CommitTimestamp id) {
-            return timeline.log(Optional.of(id.next()), 1).getFirst();
+        private static boolean readsAlike(State before, Node node) {
+            return before instanceof State.Present(Node old, _)
+                    && old.type().name().equals(node.type().name())
+                    && Stream.of(old, node)
+                            .flatMap(each -> each.properties().keySet().stream())
+                            .allMatch(name ->
+                                    Objects.equals(
+                                            old.properties().get(name),
+                                            node.properties().get(name)));
         }
 
         private State read(CommitTimestamp at) {
             try (var open = timeline.at(at)) {
                 var rows = graphContext.rows(open.branch().schemaVersion());
-                if (!key.isIn(rows.schema())) {
+                Optional<NodeKey> then = key.in(rows.schema());
+                if (then.isEmpty()) {
                     return new State.Absent();
                 }
-                var ref = new KeyParser(rows).ref(key.node());
+                var ref = new KeyParser(rows).ref(then.get());
                 return open.layers()
                         .get(space -> space.node(ref))
-                        .<State>map(entry -> new State.Present(rows.node(ref, entry)))
+                        .map(entry -> rows.node(ref, entry))
+                        .<State>map(node ->
+                                new State.Present(
+                                        node,
+                                        History.lastChange(
+                                                graphContext, open, ref, node.version())))
                         .orElseGet(State.Absent::new);
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.HISTORY_GONE) {
@@ -232,7 +254,8 @@ public final class NodeHistory {
                         continue;
                     }
                     switch (read(previous(commit.id()))) {
-                        case State.Present(Node node) -> {
+                        case State.Present present -> {
+                            Node node = present.node();
                             var change =
                                     new Change.OfNode(
                                             Change.Kind.DELETED,
@@ -240,7 +263,7 @@ public final class NodeHistory {
                                             Optional.of(node),
                                             Optional.empty());
                             return new Deletion(
-                                    new NodeChange(commit, change, true, List.of()), node);
+                                    new NodeChange(commit, change, true, List.of()), present);
                         }
                         case State.Gone _ -> {
                             return null;

@@ -62,7 +62,8 @@ public final class ValueOrigins implements AutoCloseable {
      * A version of a row.
      *
      * @param values null for a row that does not exist
-     * @param writer empty for a row that does not exist and has no tombstone
+     * @param writer see {@link History#lastChange}; empty for a row that does not exist and has no
+     *     tombstone
      */
     private record Version(
             @Nullable Map<Integer, Object> values, Optional<CommitTimestamp> writer) {}
@@ -136,10 +137,19 @@ public final class ValueOrigins implements AutoCloseable {
             for (Layer layer : then.layers().layers()) {
                 Optional<Entry> entry = layer.reader().get(layer.space().row(ref));
                 if (entry.isPresent()) {
+                    CommitTimestamp written = TypeRowCodec.version(entry.get());
                     return entry.map(found ->
-                            new Version(
-                                    Layer.isRow(found) ? rows.values(ref, found.value()) : null,
-                                    Optional.of(TypeRowCodec.version(found))));
+                            Layer.isRow(found)
+                                    ? new Version(
+                                            rows.values(ref, found.value()),
+                                            Optional.of(
+                                                    History.lastChange(
+                                                                    graphContext,
+                                                                    then,
+                                                                    ref,
+                                                                    written)
+                                                            .id()))
+                                    : new Version(null, Optional.of(written)));
                 }
             }
             return Optional.of(new Version(null, Optional.empty()));

@@ -9,23 +9,19 @@ import dev.hedgerow.store.Key;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The sink of a preview: it writes nothing and lists a page of the changes. */
+/** The sink of a preview: it writes nothing and passes the changes on. */
 public final class ListedChanges implements BulkLoadSink {
     private final RowMapper rowMapper;
     private final BranchOverlay branchOverlay;
-    private final ChangePage page;
+    private final ChangePage.Sink page;
 
     /**
      * @param branchOverlay the branch before the changes
      */
-    public ListedChanges(RowMapper rowMapper, BranchOverlay branchOverlay, ChangePage page) {
+    public ListedChanges(RowMapper rowMapper, BranchOverlay branchOverlay, ChangePage.Sink page) {
         this.rowMapper = rowMapper;
         this.branchOverlay = branchOverlay;
         this.page = page;
-    }
-
-    public ChangePage page() {
-        return page;
     }
 
     @Override

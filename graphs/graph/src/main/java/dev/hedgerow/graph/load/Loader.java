@@ -175,17 +175,14 @@ public final class Loader {
                 input.typing.violations().rejected().orThrow();
             }
             check(open.branch(), open.branch(), input);
-            var listed =
-                    new ListedChanges(
-                            input.rowMapper,
-                            open.layers(),
-                            new ChangePage(MergePreview.Page.FIRST));
+            var page = new ChangePage(MergePreview.Page.FIRST);
+            var listed = new ListedChanges(input.rowMapper, open.layers(), page::add);
             var violations = new LoadViolations(VIOLATIONS_MAX);
             try (var writer = writer(listed, open, input, violations)) {
                 writer.write(input.sorter.sorted());
                 refusal(writer, open.layers(), violations).ifPresent(WriteOutcome::orThrow);
                 return new LoadRequest.Preview(
-                        open.layers().head(), writer.counts(), listed.page().changes());
+                        open.layers().head(), writer.counts(), page.changes());
             }
         } catch (Committer.SchemaChanged moved) {
             throw schemaChanged();

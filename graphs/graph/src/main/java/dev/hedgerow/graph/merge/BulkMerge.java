@@ -5,7 +5,6 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.load.BulkLoadSink;
 import dev.hedgerow.graph.load.ListedChanges;
 import dev.hedgerow.graph.load.LoadedTypes;
@@ -20,7 +19,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.BulkLoad;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Transaction;
@@ -61,20 +59,12 @@ final class BulkMerge {
 
     MergePreview preview(
             MergeRequest request, MergePreview.Page listing, Supplier<MergeInputs> inputs) {
-        try (var sides = inputs.get()) {
-            var listed = new ListedChanges(sides.rows(), sides.ours(), new ChangePage(listing));
+        try (var sides = inputs.get();
+                var changes = new PreviewedChanges(graphContext, sides.states(), listing)) {
+            var listed = new ListedChanges(sides.rows(), sides.ours(), changes);
             Result result = run(sides, new Wanted(request, listing), listed, _ -> {});
-            return new MergePreview(
-                    sides.merged(),
-                    sides.ours().head(),
-                    sides.rows().schema(),
-                    Schemas.compare(sides.targetSchema(), sides.rows().schema()),
-                    result.counts(),
-                    listed.page().changes(),
-                    listed.page().next(),
-                    result.conflicts().conflicts(),
-                    result.conflicts().total(),
-                    result.rejected().violations());
+            return changes.preview(
+                    sides.merged(), result.conflicts(), result.rejected().violations());
         }
     }
 

@@ -6,6 +6,7 @@ import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
+import dev.hedgerow.graph.migration.SchemaHistory;
 import dev.hedgerow.graph.storage.BranchSnapshot;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -18,11 +19,13 @@ import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,15 +83,18 @@ public final class Differences {
         }
     }
 
-    /** The rows of a view whose type was converted or dropped on the way: no log lists them. */
+    /**
+     * The rows of a view whose type was converted or dropped on the way, or has got a property with
+     * a filler: no log lists them.
+     */
     private boolean eachRedefined(BranchSnapshot view, BranchSnapshot other, Predicate<Ref> more) {
         Schema stored = graphContext.rows(other.branch().schemaVersion()).schema();
-        for (EntityType type :
-                graphContext
-                        .history()
-                        .unreadable(
-                                stored,
-                                graphContext.rows(view.branch().schemaVersion()).schema())) {
+        Schema own = graphContext.rows(view.branch().schemaVersion()).schema();
+        var types = new LinkedHashSet<>(graphContext.history().unreadable(stored, own));
+        Stream.<EntityType>concat(own.nodes().stream(), own.edges().stream())
+                .filter(type -> SchemaHistory.hasNewFiller(stored, type))
+                .forEach(types::add);
+        for (EntityType type : types) {
             for (Entry entry : view.layers().scan(space -> space.rows(type))) {
                 if (!more.test(GraphKeys.ref(type, entry.key()))) {
                     return false;

@@ -7,7 +7,6 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
@@ -106,32 +105,27 @@ public final class Merger {
             MergePreview.Page listing,
             Optional<CommitTimestamp> at) {
         var attempt = new Attempt(tx, request, listing, Target.past(tx, graphContext, request, at));
-        attempt.plan();
-        attempt.check();
-        var tally = new Counts.Tally();
-        var changes = new ChangePage(listing);
-        for (ChangeSet.StagedEntity entry : attempt.changeSet.all()) {
-            if (entry.isChanged()) {
-                String type = attempt.rowMapper.typeName(entry.ref());
-                tally.add(type, entry.kind());
-                changes.add(
-                        entry.ref(),
-                        entry.kind(),
-                        attempt.rowMapper.schema(),
-                        () -> attempt.rowMapper.change(entry));
+        try (var changes = new PreviewedChanges(graphContext, attempt.sides, listing)) {
+            if (changes.readsWholeTypes()) {
+                throw new TooLarge();
             }
+            attempt.plan();
+            attempt.check();
+            for (ChangeSet.StagedEntity entry : attempt.changeSet.all()) {
+                if (entry.isChanged()) {
+                    changes.add(
+                            entry.ref(),
+                            entry.kind(),
+                            attempt.rowMapper.schema(),
+                            () -> attempt.rowMapper.change(entry));
+                }
+            }
+            return changes.preview(
+                    attempt.source.commit(),
+                    new MergeOutcome.Conflicts(
+                            attempt.conflicts(), attempt.threeWayMerge.conflicts().total()),
+                    attempt.violations.first());
         }
-        return new MergePreview(
-                attempt.source.commit(),
-                attempt.ours.head(),
-                attempt.rowMapper.schema(),
-                attempt.source.schema().steps(),
-                tally.counts(),
-                changes.changes(),
-                changes.next(),
-                attempt.conflicts(),
-                attempt.threeWayMerge.conflicts().total(),
-                attempt.violations.first());
     }
 
     public MergeOutcome merge(MergeRequest request, MergeRequest.Progress progress) {

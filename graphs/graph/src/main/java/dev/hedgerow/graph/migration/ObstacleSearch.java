@@ -1,10 +1,8 @@
 package dev.hedgerow.graph.migration;
 
 import dev.hedgerow.disk.KeyedBytes;
-import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.SchemaMigrationResult;
-import dev.hedgerow.graph.branch.ChangePage;
 import dev.hedgerow.graph.load.KeyCopy;
 import dev.hedgerow.graph.load.ListedChanges;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -198,8 +196,7 @@ final class ObstacleSearch {
             keys.forEach(key -> skip(plan, key.before()));
             return;
         }
-        var nothing =
-                new ListedChanges(target, stored, new ChangePage(Difference.Selection.first(0)));
+        var nothing = new ListedChanges(target, stored, (_, _, _, _) -> {});
         try {
             var _ =
                     new KeyCopy(context, stored, rows, target, keys)

@@ -71,6 +71,45 @@ public final class SchemaHistory {
                                 || hadProperty(stored.version(), type.number(), number));
     }
 
+    /**
+     * The types of a schema whose stored rows a query reads differently under another one: the type
+     * or a property is dropped, renamed or converted, or a new property has a filler.
+     */
+    public List<EntityType> redefined(Schema stored, Schema wanted) {
+        return stored.version() == wanted.version()
+                ? List.of()
+                : Stream.<EntityType>concat(stored.nodes().stream(), stored.edges().stream())
+                        .filter(type -> isRedefined(stored, wanted, type.number()))
+                        .toList();
+    }
+
+    /** The same for one type, by its number; false if the first schema does not have it. */
+    public boolean isRedefined(Schema stored, Schema wanted, int number) {
+        EntityType old = stored.find(number).orElse(null);
+        EntityType now = wanted.find(number).orElse(null);
+        if (old == null || now == null) {
+            return old != null;
+        }
+        return !old.declaredName().equals(now.declaredName())
+                || !isReadableAs(stored, now)
+                || old.properties().stream()
+                        .anyMatch(each ->
+                                !now.shape()
+                                        .find(each.number())
+                                        .map(Property::name)
+                                        .equals(Optional.of(each.name())))
+                || hasNewFiller(stored, now);
+    }
+
+    /** Whether a type gives a default to rows that were stored under another schema. */
+    public static boolean hasNewFiller(Schema stored, EntityType type) {
+        return stored.find(type.number()).stream()
+                .anyMatch(old ->
+                        type.properties().stream()
+                                .filter(each -> each.filler().isPresent())
+                                .anyMatch(each -> old.shape().find(each.number()).isEmpty()));
+    }
+
     /** The types of a schema for which {@link #isReadableAs} is false. */
     public List<EntityType> unreadable(Schema stored, Schema wanted) {
         return stored.version() == wanted.version()

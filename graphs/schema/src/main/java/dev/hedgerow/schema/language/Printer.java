@@ -29,6 +29,9 @@ public final class Printer {
     private static final int PLAIN_MAX = 40;
     private static final int CONTROL_MAX = 0x20;
 
+    private static final List<String> MIGRATING =
+            List.of(Annotation.CONVERT, Annotation.RENAME_FROM);
+
     private final StringBuilder out = new StringBuilder();
 
     private Printer() {}
@@ -68,6 +71,33 @@ public final class Printer {
         return "`" + name.replace("`", "``") + "`";
     }
 
+    /**
+     * A property with its default and annotations: {@code admin: Bool @default(false)}. Those that
+     * only direct a migration are left out, because its steps say what they do.
+     */
+    public static String declaration(Property property) {
+        var printer = new Printer();
+        printer.property(
+                property,
+                property.annotations().stream()
+                        .filter(each -> !MIGRATING.contains(each.name()))
+                        .toList());
+        return printer.out.toString().strip();
+    }
+
+    /** The annotations of a type, and those of its properties that have any or a default. */
+    public static String annotated(List<Annotation> annotations, List<Property> properties) {
+        var printer = new Printer();
+        printer.annotations(annotations);
+        List<String> marked =
+                properties.stream()
+                        .filter(each ->
+                                each.defaultValue().isPresent() || !each.annotations().isEmpty())
+                        .map(Printer::declaration)
+                        .toList();
+        return printer.out + (marked.isEmpty() ? "" : ", with " + String.join(", ", marked));
+    }
+
     /** The ends of a declaration: {@code Person -> Post | Comment}. */
     public static String ends(List<EdgeType> pairs) {
         EdgeType.Declaration declaration = pairs.getFirst().declaration();
@@ -97,7 +127,7 @@ public final class Printer {
         annotations(type.annotations());
         out.append(" {\n");
         for (Property property : type.properties()) {
-            property(property);
+            property(property, property.annotations());
             out.append('\n');
         }
         out.append("}\n");
@@ -153,7 +183,7 @@ public final class Printer {
     private void body(EntityType type) {
         RowDefinition shape = type.shape();
         for (Property property : shape.properties()) {
-            property(property);
+            property(property, property.annotations());
             if (type.key().size() == 1 && type.key().contains(property)) {
                 out.append(" @key");
             }
@@ -169,11 +199,11 @@ public final class Printer {
         shape.constraints().forEach(constraint -> rule(shape, constraint));
     }
 
-    private void property(Property property) {
+    private void property(Property property, List<Annotation> annotations) {
         out.append("    ").append(property);
         property.defaultValue()
                 .ifPresent(value -> out.append(" @default(").append(plain(value)).append(')'));
-        annotations(property.annotations());
+        annotations(annotations);
     }
 
     private void own(Constraint constraint, Property property) {
@@ -274,7 +304,7 @@ public final class Printer {
     }
 
     /** A literal that is parsed to the same value. */
-    private static String plain(Object value) {
+    public static String plain(Object value) {
         return switch (value) {
             case Boolean flag -> flag.toString();
             case BigDecimal number -> number(number);

@@ -276,7 +276,7 @@ final class RowDefinitionDiff {
             steps.add(new SchemaStep.AllowNull(after, now));
         }
         if (!old.defaultValue().equals(now.defaultValue())) {
-            steps.add(new SchemaStep.ChangeDefault(after, now));
+            steps.add(new SchemaStep.ChangeDefault(after, now, old.defaultValue()));
         }
         if (!old.annotations().equals(now.annotations())) {
             steps.add(SchemaDiff.notes(place, old.annotations(), now.annotations()));

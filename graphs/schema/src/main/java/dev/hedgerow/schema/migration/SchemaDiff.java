@@ -366,7 +366,9 @@ public final class SchemaDiff {
     }
 
     private static String text(InterfaceType type) {
-        return type.name() + type.properties();
+        return type.name()
+                + type.properties()
+                + Printer.annotated(type.annotations(), type.properties());
     }
 
     static SchemaStep notes(String of, List<Annotation> before, List<Annotation> after) {

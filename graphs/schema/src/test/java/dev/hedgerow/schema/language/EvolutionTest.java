@@ -99,7 +99,7 @@ class EvolutionTest {
                         "add node City",
                         "change the annotations of Person to @description(A human), before none",
                         "add Person.nick: String?",
-                        "add Person.level: I32",
+                        "add Person.level: I32 @default(1)",
                         "allow null in Person.name: String?",
                         "widen Person.age: I64?, before I32",
                         "widen Person.status: enum(gone, inactive, active), before enum(active,"

@@ -2198,7 +2198,7 @@ components:
       type: object
       properties:
         ifFrom: {type: string, description: "The `fromCommit` that the caller has seen. It is needed if the review was updated."}
-        ifDecisions: {type: string, description: "The `decisions` that the caller has seen"}
+        ifDecisions: {type: string, description: "The `decisions` that the caller has seen. It is needed if the effect has changed since the review was opened, or if others have decided about conflicts."}
       additionalProperties: false
     ArchiveStatus:
       description: "What a node can read of the archives of its cell."
@@ -2312,7 +2312,7 @@ components:
       properties:
         label: {type: string, description: "As that of a row"}
         text: {type: string}
-        key: {type: string, description: "Only if another node of the review or page has a caption that looks the same"}
+        key: {type: string, description: "Only if another node of the page, or of a review or its target, has a caption that looks the same"}
     Cell:
       description: "One store of a fleet: a node, or a cluster. The sizes are those of one member at the last heartbeat."
       type: object
@@ -2387,7 +2387,7 @@ components:
     ChangeGroup:
       description: "A created or deleted node with its relationships, the same change of many rows, or any other row alone."
       type: object
-      required: [id, op, rows, many, samples, text]
+      required: [id, op, rows, many, samples, values, text]
       properties:
         id: {type: string}
         op: {type: string, enum: [insert, update, delete]}
@@ -2395,7 +2395,8 @@ components:
         many: {type: boolean, description: "Whether it has the same change of many rows"}
         title: {type: string, description: "What it does; absent for one row"}
         samples: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "Its first rows, whose `before` and `data` lack the vectors"}
-        text: {type: string, description: "The title and the samples, on several lines"}
+        values: {type: array, items: {type: string}, description: "A line each about the rows that are no samples: the distinct values of each property, or how many are unread"}
+        text: {type: string, description: "The title, the samples and the values, on several lines"}
     ChangeGroupPage:
       description: "A page of the groups of a review, deletions first. Every row of the merge is in exactly one."
       type: object
@@ -2482,7 +2483,7 @@ components:
         nodes: {type: array, items: {$ref: "#/components/schemas/Caption"}, description: "The node, or the source and the target of a relationship"}
         fields: {type: array, items: {$ref: "#/components/schemas/ChangedField"}, description: "The changed properties: texts first, identifiers and times last"}
         subject: {type: string, description: "The label and the captions as text"}
-        details: {type: string, description: "The fields on one line. Long values are cut, and those that say little about a new or deleted row are only counted."}
+        details: {type: string, description: "The fields on one line. It names all of them. Long values are cut, except those of checks and stored queries, and some that say little are left out."}
     ChangedEntity:
       description: "A changed node of an open graph."
       type: object
@@ -2498,7 +2499,7 @@ components:
         kind: {type: string, enum: [row, text, value, vector, identifier], description: "`row` stands for the labels, or for what the id was derived from"}
         before: {type: string}
         after: {type: string}
-        words: {type: array, items: {$ref: "#/components/schemas/Span"}, description: "The difference of two texts"}
+        words: {type: array, items: {$ref: "#/components/schemas/Span"}, description: "The difference of two texts or long values"}
         similarity: {type: number, description: "The cosine of two vectors"}
     ChangedRow:
       description: "A row with the same key and other values in both results."
@@ -3321,7 +3322,7 @@ components:
       properties:
         ifFrom: {type: string, description: "The merge is refused if `from` has another head. Default: the commit of the review. Required once the review has been updated with other commits."}
         ifInto: {type: string, description: "The merge is refused if `into` has another head"}
-        ifDecisions: {type: string, description: "The merge is refused if the decisions have another digest. Required if someone else has made one of them."}
+        ifDecisions: {type: string, description: "The merge is refused if changes and decisions have another digest. Without it, the effect must be that from the opening of the review, and all decisions the caller's own."}
         message: {type: string, maxLength: 2000, description: "Default: title and message of the review"}
         reason: {type: string, maxLength: 1000, description: "Why the branch is merged although a check fails"}
       additionalProperties: false
@@ -3999,8 +4000,8 @@ components:
       properties:
         fromCommit: {type: string, description: "The head of `from`; send it as `ifFrom`"}
         intoCommit: {type: string, description: "The head of `into`; send it as `ifInto`"}
-        decisions: {type: string, description: "A digest of the stored decisions and, for approvals, the changes, which can be empty; send it as `ifDecisions`"}
-        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of inserted, changed and deleted rows by type"}
+        decisions: {type: string, description: "A digest of the changes and the stored decisions; send it as `ifDecisions`"}
+        counts: {type: object, additionalProperties: {$ref: "#/components/schemas/Counts"}, description: "The numbers of rows that queries read differently afterwards, by type"}
         openConflicts: {type: integer, description: "The number of conflicts without a decision that applies"}
         violations: {type: array, items: {$ref: "#/components/schemas/Violation"}, description: "Why the merge would be refused otherwise"}
         failedChecks: {type: array, items: {type: string}, description: "Checks of `into` that have rows on the result, or cannot run on it"}

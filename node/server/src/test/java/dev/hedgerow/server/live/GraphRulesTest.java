@@ -210,6 +210,17 @@ final class GraphRulesTest {
     }
 
     @Test
+    void ruleDoesNotMergeAReviewThatChangesNothingButAPersonCan() {
+        rules("merges", "main", Map.of("rows", 5));
+        String branch = branch("MATCH (f:Fact) SET f.v = 2");
+        ok(write(branch, "MATCH (f:Fact) SET f.v = 1"));
+
+        assertThat(ask(branch)).isEqualTo("It changes nothing");
+        String merge = ok(server.post(graph + newestReview() + "/merge", Map.of())).text("commit");
+        assertThat(ok(server.get(graph + "/commits?limit=1")).body()).contains(merge, "mergedFrom");
+    }
+
+    @Test
     void branchCannotChangeWhatJudgesIt() {
         rules("merges", "main", Map.of("rows", 5, "deletions", 5));
         String branch = branch("CREATE (:Fact {v: 99})");

@@ -52,9 +52,15 @@ final class GraphTour {
 
     /** Waits for the operation of an answer, and returns its output. */
     static JsonNode done(LiveServer server, Answer started) {
-        JsonNode ended = server.ended(ok(started).text("id"));
+        JsonNode ended = server.ended(id(ok(started).json()));
         assertThat(ended.get("state").asString()).as(ended.toString()).isEqualTo("succeeded");
         return ended.path("output");
+    }
+
+    private static String id(JsonNode started) {
+        return started.has("operation")
+                ? started.at("/operation/id").asString()
+                : started.get("id").asString();
     }
 
     static void await(LiveServer server, BooleanSupplier condition) {

@@ -250,11 +250,13 @@ final class ReviewGroupsTest {
         assertThat(text(review))
                 .startsWith(
                         """
-                        - Airport "Abilene"  +1 more (with 2 RELATES_TO)
-                        + Airline "Blue Heron"  +2 more
+                        - Airport "Abilene"  also uuid (with 2 RELATES_TO)
+                            RELATES_TO.(source): Airport "Hartsfield"
+                            RELATES_TO.(target): Airport "Hartsfield"
+                        + Airline "Blue Heron"  also at, uuid
                             + Airline "Blue Heron" -RELATES_TO-> Airport "Hartsfield"  fact: "It flies from Atlanta"
                         ~ Airport "Hartsfield"  summary: "It is[- an-]{+ the busiest+} airport in Atlanta", e: vector(384), similarity 0.71
-                        ~ seen set on 1,200 Entity, such as:
+                        ~ seen becomes 1 on 1,200 Entity, such as:
                         """);
         assertThat(get(review + "/groups").get("summary").propertyNames())
                 .containsExactly("Airline", "Airport", "Entity", "RELATES_TO");

@@ -1,0 +1,214 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.Change;
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.branch.ChangePage;
+import dev.hedgerow.graph.load.LoadedRow;
+import dev.hedgerow.graph.load.PeekingCursor;
+import dev.hedgerow.graph.migration.MergeSchemas;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphContext;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.EntityType;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.OpenValues;
+import dev.hedgerow.schema.Property;
+import dev.hedgerow.schema.RowCodec;
+import dev.hedgerow.schema.Schema;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import dev.hedgerow.store.ExternalSorter;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Tuple;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts and lists the changes of a preview.
+ *
+ * <p>The rows that a merge writes are not its whole effect. A new schema can also change what
+ * queries read from rows that stay as they are stored: by a default, a rename or a drop. So the
+ * {@linkplain MergePreview.Page#isVisible visible} changes compare each row of such a type under
+ * the schema before the merge with the same row under the schema after it.
+ *
+ * <p>Their digest is SHA-256 over the sorted hashes of the rows, because small and large merges
+ * find the rows in different orders. The hash of a row covers only the parts that differ. A commit
+ * on the target branch therefore changes the digest only if it changes the effect.
+ */
+final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
+    private static final int BUFFER_BYTES = 1 << 20;
+    private static final byte[] NOTHING = {};
+
+    private final boolean isVisible;
+    private final BranchOverlay ours;
+    private final RowMapper before;
+    private final RowMapper after;
+    private final ChangePage page;
+    private final Counts.Tally tally = new Counts.Tally();
+
+    /** By number, the types of the target branch whose stored rows read differently afterwards. */
+    private final Map<Integer, EntityType> redefined = new TreeMap<>();
+
+    private final ExternalSorter written;
+    private final ExternalSorter hashes;
+    private final MessageDigest sha = IdempotencyRecord.newDigest();
+
+    PreviewedChanges(GraphContext context, MergeSides sides, MergePreview.Page listing) {
+        MergeSchemas schemas = sides.schemas();
+        isVisible = listing.isVisible();
+        ours = sides.ours();
+        before = context.rows(schemas.target().version());
+        after = schemas.rows();
+        page = new ChangePage(listing);
+        if (isVisible) {
+            context.history()
+                    .redefined(before.schema(), after.schema())
+                    .forEach(type -> redefined.put(type.number(), type));
+        }
+        written = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
+        hashes = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
+    }
+
+    /** Whether {@link #finish} reads rows that no commit has changed. */
+    boolean readsWholeTypes() {
+        return !redefined.isEmpty();
+    }
+
+    /** Adds a row that the merge writes. */
+    @Override
+    public void add(Ref ref, Change.Kind kind, Schema schema, Supplier<Change> stored) {
+        if (!isVisible) {
+            tally.add(after.typeName(ref), kind);
+            page.add(ref, kind, schema, stored);
+        } else if (redefined.containsKey(ref.type())) {
+            written.add(key(ref), NOTHING);
+            compare(
+                    ref,
+                    ours.get(space -> space.row(ref))
+                            .map(row -> before.values(ref, row.value()))
+                            .orElse(null),
+                    stored.get().newValues().orElse(null));
+        } else {
+            Change change = stored.get();
+            // the target can still store rows of a type that it has dropped
+            compare(
+                    ref,
+                    change.oldValues().filter(_ -> has(before, ref)).orElse(null),
+                    change.newValues().orElse(null));
+        }
+    }
+
+    private static boolean has(RowMapper rows, Ref ref) {
+        return rows.schema().find(ref.type()).isPresent();
+    }
+
+    /**
+     * The preview, after all rows that the merge writes were added.
+     *
+     * @param from the merged commit
+     */
+    MergePreview preview(
+            CommitTimestamp from, MergeOutcome.Conflicts conflicts, List<Violation> violations) {
+        List<SchemaStep> steps = Schemas.compare(before.schema(), after.schema());
+        String digest = isVisible ? finish(steps) : "";
+        return new MergePreview(
+                from,
+                ours.head(),
+                after.schema(),
+                steps,
+                tally.counts(),
+                page.changes(),
+                page.next(),
+                conflicts.conflicts(),
+                conflicts.total(),
+                violations,
+                digest);
+    }
+
+    /** Adds the rows that only the schema changes, and returns the digest. */
+    private String finish(List<SchemaStep> steps) {
+        var isWritten = new PeekingCursor(written.sorted());
+        for (EntityType type : redefined.values()) {
+            for (Entry row : ours.scan(space -> space.rows(type))) {
+                Ref ref = GraphKeys.ref(type, row.key());
+                if (!isWritten.has(key(ref))) {
+                    compare(
+                            ref,
+                            before.values(ref, row.value()),
+                            has(after, ref) ? after.values(ref, row.value()) : null);
+                }
+            }
+        }
+        hashes.sorted().forEachRemaining(row -> sha.update(row.key()));
+        sha.update(Tuple.ofAll(steps.stream().map(Object::toString).toList()).encode());
+        return HexFormat.of().formatHex(sha.digest());
+    }
+
+    /** Orders rows as the scans of {@link #finish} find them. */
+    private static byte[] key(Ref ref) {
+        return Tuple.of(ref.type(), LoadedRow.key(ref)).encode();
+    }
+
+    private void compare(
+            Ref ref, @Nullable Map<Integer, Object> old, @Nullable Map<Integer, Object> now) {
+        Map<String, Object> removed = parts(before, ref, old);
+        Map<String, Object> added = parts(after, ref, now);
+        removed.entrySet().removeIf(part -> added.remove(part.getKey(), part.getValue()));
+        if (removed.isEmpty() && added.isEmpty()) {
+            return;
+        }
+        Change change = Change.between(before.entity(ref, old), after.entity(ref, now));
+        tally.add(change.key().type(), change.kind());
+        page.add(ref, change.kind(), (now == null ? before : after).schema(), () -> change);
+        if (!change.key().type().equals(OpenRow.RETIRED)) {
+            Tuple row =
+                    Tuple.of(
+                            ref.type(),
+                            change.key().type(),
+                            ref.tuple(),
+                            RowCodec.encodeByName(removed),
+                            RowCodec.encodeByName(added));
+            hashes.add(sha.digest(row.encode()), NOTHING);
+        }
+    }
+
+    /** What a query reads of a row, by name: its type and each property. Empty without a row. */
+    private static Map<String, Object> parts(
+            RowMapper rows, Ref ref, @Nullable Map<Integer, Object> values) {
+        var parts = new TreeMap<String, Object>();
+        if (values == null) {
+            return parts;
+        }
+        EntityType type = rows.of(ref).type();
+        parts.put("", type.declaredName());
+        for (Property property : type.properties()) {
+            switch (values.get(property.number())) {
+                case null -> {}
+                case OpenValues.ByName open ->
+                        open.forEach((name, value) ->
+                                parts.put("." + name, new OpenValues.ByName(Map.of(name, value))));
+                case Object value -> parts.put(":" + property.name(), value);
+            }
+        }
+        return parts;
+    }
+
+    @Override
+    public void close() {
+        try (written) {
+            hashes.close();
+        }
+    }
+}
