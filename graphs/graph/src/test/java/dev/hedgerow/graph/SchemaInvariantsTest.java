@@ -342,12 +342,18 @@ class SchemaInvariantsTest {
                                 .isInstanceOf(RowCheck.Row.class);
                         assertThat(view.find(type, node.properties(), Optional.empty(), 9))
                                 .containsExactly(node);
-                        assertThat(
-                                        graph.history(branch, node.entity(), Optional.empty(), 99)
-                                                .getFirst()
-                                                .commit()
-                                                .id())
-                                .isEqualTo(node.version());
+                        // a later entry is a change of the schema, which writes no row
+                        assertThat(graph.history(branch, node.entity(), Optional.empty(), 99))
+                                .filteredOn(each ->
+                                        each.change().newValues().isEmpty()
+                                                || ((Change.OfNode) each.change())
+                                                        .after()
+                                                        .orElseThrow()
+                                                        .version()
+                                                        .equals(each.commit().id()))
+                                .first()
+                                .satisfies(each ->
+                                        assertThat(each.commit().id()).isEqualTo(node.version()));
                     }
                 }
                 view.schema().edges().forEach(type -> checkEdges(view, type));

@@ -97,14 +97,16 @@ class SchemaMigrationTest {
     }
 
     @Test
-    void conversionKeepsTheVersionsAndTheHistoryOfRows() {
+    void conversionKeepsTheVersionsOfRowsAndIsPartOfTheirHistory() {
         Node before = test.find("ann").orElseThrow();
 
         test.migrate(MAIN, NUMERIC);
 
         assertThat(test.property(MAIN, "ann", "age")).isEqualTo(30L);
         assertThat(test.find("ann").orElseThrow().version()).isEqualTo(before.version());
-        assertThat(test.graph.history(MAIN, before.entity(), Optional.empty(), 9)).hasSize(1);
+        assertThat(test.graph.history(MAIN, before.entity(), Optional.empty(), 9))
+                .extracting(each -> each.commit().id())
+                .containsExactly(test.graph.head(MAIN), before.version());
     }
 
     @Test

@@ -104,7 +104,7 @@ class EvolutionTest {
                         "widen Person.age: I64?, before I32",
                         "widen Person.status: enum(gone, inactive, active), before enum(active,"
                                 + " inactive)",
-                        "change the default of Person.status",
+                        "change the default of Person.status to \"active\", before null",
                         "add @index of Person.name, filled from the existing rows",
                         "relax a rule to @range -1..150 of Person.age",
                         "drop @range 0..150 of Person.age",

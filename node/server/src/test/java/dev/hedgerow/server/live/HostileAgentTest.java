@@ -322,7 +322,11 @@ final class HostileAgentTest {
             if (!name.equals(LABELS) && !isCaption) {
                 assertThat(text).containsPattern("\\b%s\\b".formatted(name));
             }
-            if (value.isValueNode() && !value.isNull() && !text.contains(value.toString())) {
+            boolean isDiff = value.isString() && text.contains("{+");
+            if (value.isValueNode()
+                    && !value.isNull()
+                    && !isDiff
+                    && !text.contains(value.toString())) {
                 assertThat(text).containsPattern("Unread: .*\\b%s\\b".formatted(name));
             }
         }

@@ -586,11 +586,17 @@ rules:
         assertThat(post(noor, other + "/merge").status()).isEqualTo(200);
         assertThat(server.get("/v1/graphs" + hidden).json().at("/approvals/users")).hasSize(1);
         assertThat(post(noor, fix + "/merge").status()).isEqualTo(200);
-        assertThat(post(noor, hidden + "/merge").text("detail")).contains("has 0 of the 1");
+        assertThat(asShown(noor, hidden, "merge").text("detail")).contains("has 0 of the 1");
         assertThat(post(noor, hidden + "/approve", "ifDecisions", seen).code())
                 .isEqualTo("precondition_failed");
-        post(noor, hidden + "/approve");
-        assertThat(post(noor, hidden + "/merge").status()).isEqualTo(200);
+        assertThat(post(noor, hidden + "/approve").code()).isEqualTo("precondition_failed");
+        asShown(noor, hidden, "approve");
+        assertThat(asShown(noor, hidden, "merge").status()).isEqualTo(200);
+    }
+
+    private LiveServer.Answer asShown(String token, String review, String action) {
+        String shown = server.get("/v1/graphs" + review).json().at("/effect/decisions").asString();
+        return post(token, review + "/" + action, "ifDecisions", shown);
     }
 
     @Test
@@ -608,7 +614,7 @@ rules:
                         "main",
                         "MATCH (a:A) SET a.limit = 2, a.harmless = true");
         for (int limit : List.of(2, 1)) {
-            post(mia, hidden + "/approve");
+            assertThat(asShown(mia, hidden, "approve").status()).isEqualTo(200);
             String review =
                     propose(
                             server.token(),

@@ -289,7 +289,10 @@ class ProtectionTest {
                 .isEqualTo("check_failed");
 
         price(author, BRANCH, 5);
-        ok(ask(admin, "POST", "/merge", Map.of("from", BRANCH)));
+        assertThat(ask(admin, "POST", "/merge", Map.of("from", BRANCH)).code())
+                .isEqualTo("precondition_failed");
+        String seen = effect(review).get("fromCommit").asString();
+        ok(ask(admin, "POST", "/merge", Map.of("from", BRANCH, "ifFrom", seen)));
         assertThat(server.get(SHOP + review).text("state")).isEqualTo("merged");
     }
 

@@ -120,7 +120,8 @@ class SchemaConversionTest {
                                                 "dev"))
                                 .body())
                 .contains("3.75");
-        var merged = server.post(review + "/merge", Map.of());
+        String seen = server.get(review).json().at("/effect/decisions").asString();
+        var merged = server.post(review + "/merge", Map.of("ifDecisions", seen));
         assertThat(merged.status()).as(merged.body()).isEqualTo(200);
         assertThat(query("g", "main", "MATCH (a:A) RETURN sum(a.price)")).contains("3.75");
 
