@@ -16,5 +16,7 @@
     <dependency><groupId>dev.hedgerow</groupId><artifactId>dynamodb</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.hedgerow</groupId><artifactId>core</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

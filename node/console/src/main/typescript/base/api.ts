@@ -108,7 +108,7 @@ export interface AuditEntry {
     cell: string;
     /** The name, or the id after the deletion of the user */
     user?: string;
-    /** The name of the token or agent */
+    /** The name of the token or agent, or of the rule or work of the node that has acted */
     client?: string;
     /** Its id, or that of the session */
     token?: string;
@@ -120,7 +120,7 @@ export interface AuditEntry {
     object?: string;
     /** `requested` was written before an action that can have failed */
     outcome: "done" | "requested" | "refused";
-    /** The id of a commit or operation, or a setting */
+    /** The id of a commit or operation, a setting, or the code of a refusal */
     result?: string;
     /** Of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1 */
     count: number;

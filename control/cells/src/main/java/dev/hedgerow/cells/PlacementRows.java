@@ -1,5 +1,6 @@
 package dev.hedgerow.cells;
 
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -30,6 +31,11 @@ final class PlacementRows {
 
     static Key name(String tenant, String name) {
         return Rows.SPACE.key("name", tenant, name);
+    }
+
+    /** The counter of the graphs of a token, or of a user with all tokens. */
+    static Key created(String tenant, String actor) {
+        return Rows.SPACE.key("graphs", tenant, Actors.person(actor));
     }
 
     static Key slots(int cell) {
@@ -120,7 +126,7 @@ final class PlacementRows {
         }
         if (!names(row).isEmpty()) {
             keys.add(Rows.SPACE.key("graphs", row.tenant()));
-            keys.add(Rows.SPACE.key("graphs", row.tenant(), row.actor()));
+            keys.add(created(row.tenant(), row.actor()));
         }
         return keys;
     }
@@ -176,12 +182,12 @@ final class PlacementRows {
                     "The tenant %s has %d graphs, which is its limit (tenant-graphs): delete some first"
                             .formatted(intent.tenant(), all));
         }
-        long own = Rows.counter(reader, Rows.SPACE.key("graphs", intent.tenant(), intent.actor()));
+        long own = Rows.counter(reader, created(intent.tenant(), intent.actor()));
         if (own >= limits.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "%s has created %d graphs, which is the limit (token-graphs): delete some first"
-                            .formatted(intent.actor(), own));
+                            .formatted(Actors.person(intent.actor()), own));
         }
         // they keep their slots, which other tenants need too
         long deleted = Rows.counter(reader, Rows.SPACE.key("deleted-graphs", intent.tenant()));

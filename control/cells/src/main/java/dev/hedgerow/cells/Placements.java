@@ -275,7 +275,7 @@ public final class Placements {
     private void takeQuota(Transaction tx, Intent intent) {
         PlacementRows.checkQuota(limits, tx.snapshot(), intent);
         tx.add(Rows.SPACE.key("graphs", intent.tenant()), 0, limits.tenant());
-        tx.add(Rows.SPACE.key("graphs", intent.tenant(), intent.actor()), 0, limits.actor());
+        tx.add(PlacementRows.created(intent.tenant(), intent.actor()), 0, limits.actor());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.database.host.Access;
 import dev.hedgerow.database.host.Commands;
 import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
@@ -162,7 +163,7 @@ final class Program implements Access, Dbms.Catalog {
         engine.cells().membership().beat(Optional.of(new Cell.Report(List.of(), "", load)));
         var request = new Graphs.CreateGraph(OPERATOR, name, schema, "schema", options.actor());
         return changeCatalog((tx, change) -> {
-            GraphId id = engine.graphs().create(tx, request);
+            GraphId id = engine.graphs().create(tx, request, Branch.Rules.NONE);
             change.record(
                     tx, Intent.create(id, OPERATOR, options.actor(), name, Requirements.NONE));
             return id;

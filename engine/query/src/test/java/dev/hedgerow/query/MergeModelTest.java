@@ -343,8 +343,8 @@ class MergeModelTest {
         private Graph publish(String name, Graphs.Staged staged) {
             try (staged) {
                 return graphs.open(
-                        store.<GraphId>transact(
-                                tx -> graphs.publish(tx, staged, "t", name, "ann")));
+                        store.<GraphId>transact(tx ->
+                                graphs.publish(tx, staged, "t", name, "ann", Branch.Rules.NONE)));
             }
         }
 

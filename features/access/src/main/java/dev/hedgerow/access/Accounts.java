@@ -37,9 +37,9 @@ final class Accounts {
     private static final int USERS_MAX = 100_000;
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
-    /** The node's own actors, and the beginnings of its branches. */
+    /** The node's own actors, its branches and their beginnings. */
     private static final Set<String> RESERVED =
-            Set.of("admin", "agent", "source", "import", "undo");
+            Set.of("admin", "agent", "source", "import", "undo", "main");
 
     private final Core core;
     private final Passwords passwords;
@@ -139,8 +139,7 @@ final class Accounts {
         }
         String key = "%.64s/%.64s".formatted(tenant, name);
         try {
-            throttle.attempt(key, address);
-            if (!passwords.matches(stored, password)) {
+            if (!throttle.attempt(key, address, () -> passwords.matches(stored, password))) {
                 throw wrong();
             }
         } catch (HedgerowException e) {
@@ -160,7 +159,7 @@ final class Accounts {
                     ? refusal(String.valueOf(e.getMessage()))
                     : e;
         }
-        throttle.succeeded(key, address);
+
         return stored.orElseThrow();
     }
 

@@ -38,6 +38,8 @@ import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.AuditLog;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
+import dev.hedgerow.core.Policies;
+import dev.hedgerow.core.Policy;
 import dev.hedgerow.core.SignIns;
 import dev.hedgerow.core.Users;
 import dev.hedgerow.core.Users.User;
@@ -50,6 +52,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
@@ -74,6 +77,11 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                     .collect(Collectors.toUnmodifiableSet());
 
     private static final int JWT_MAX = 32 << 10;
+
+    /** The provider cannot revoke a JWT, so a stolen one must end by itself. */
+    private static final Duration LIFETIME_MAX = Duration.ofHours(24);
+
+    private static final Duration SKEW_MAX = Duration.ofMinutes(5);
     private static final int GROUPS_MAX = 500;
     private static final int NAME_MAX = 60;
     private static final int NAMESAKES_MAX = 100;
@@ -181,6 +189,16 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                 || claims.getIssueTime() == null) {
             throw invalid("it is an ID token, or lacks one of sub, exp and iat");
         }
+        Instant issued = claims.getIssueTime().toInstant();
+        if (issued.isAfter(accounts.now().plus(SKEW_MAX))) {
+            throw invalid(
+                    "its iat is in the future; compare the clocks of the provider and the node");
+        }
+        if (claims.getExpirationTime().toInstant().isAfter(issued.plus(LIFETIME_MAX))) {
+            throw invalid(
+                    "it lasts longer than %d hours; shorten the lifetime of access tokens at the provider"
+                            .formatted(LIFETIME_MAX.toHours()));
+        }
         try {
             return processor.process(jwt, null);
         } catch (KeySourceException e) {
@@ -235,6 +253,9 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         User user =
                 core.store()
                         .transact(tx -> {
+                            if (!Providers.admits(tx, provider)) {
+                                throw invalid("no tenant has its issuer");
+                            }
                             User found = user(tx, provider, claims, address);
                             if (found.isDisabled()
                                     || claims.getIssueTime()
@@ -242,7 +263,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                             .isBefore(found.notBefore())) {
                                 throw HedgerowException.of(
                                         Failure.UNAUTHENTICATED,
-                                        "The user is disabled, or was disabled or deleted after the provider issued this JWT");
+                                        "The user is disabled, or the sessions of the user were ended after the provider issued this JWT");
                             }
                             // a client's first requests arrive together
                             if (!core.accessTokens().exists(tx, secret)) {
@@ -282,12 +303,16 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
             throw invalid("a first sign-in needs a name in the claim " + claim);
         }
         String base = wanted.substring(0, Math.min(wanted.length(), NAME_MAX));
+        Policy policy = Policies.read(tx, tenant).policy();
         String name =
                 IntStream.rangeClosed(1, NAMESAKES_MAX)
                         .mapToObj(i -> i == 1 ? base : base + "-" + i)
-                        .filter(each -> accounts.isFree(tx, tenant, each))
+                        .filter(each -> !policy.reserves(each) && accounts.isFree(tx, tenant, each))
                         .findFirst()
-                        .orElse(base);
+                        .orElseThrow(() ->
+                                invalid(
+                                        "too many users have the name %s; choose another one at the provider"
+                                                .formatted(base)));
         // the JWTs of a deleted user must not create its successor
         long deleted =
                 tx.get(subject)

@@ -50,6 +50,7 @@ final class PolicyParser {
     private final List<Violation> problems = new ArrayList<>();
     private final Map<String, List<String>> groups = new TreeMap<>();
     private final Set<String> ids = new HashSet<>();
+    private Optional<Policy.Protection> newGraphs = Optional.empty();
 
     private PolicyParser(Predicate<String> isUser, Predicate<String> isTaken) {
         this.isTaken = isTaken;
@@ -98,7 +99,7 @@ final class PolicyParser {
                     "The policy is wrong, and the old one stays: " + parser.problems.getFirst(),
                     parser.problems);
         }
-        return new Policy(parser.groups, rules);
+        return new Policy(parser.groups, rules, parser.newGraphs);
     }
 
     private void report(Optional<Mark> at, String problem) {
@@ -118,7 +119,8 @@ final class PolicyParser {
     }
 
     private List<Policy.Rule> policy(Node root) {
-        Map<String, Node> fields = fields(root, List.of("groups", "rules"));
+        Map<String, Node> fields = fields(root, List.of("groups", "rules", "newGraphs"));
+        newGraphs = Optional.ofNullable(fields.get("newGraphs")).flatMap(this::protection);
         Optional.ofNullable(fields.get("groups"))
                 .ifPresent(all ->
                         fields(all, List.of())
@@ -139,6 +141,35 @@ final class PolicyParser {
         return expect(rules.size() <= RULES_MAX, root, "a policy has at most 1,000 rules")
                 ? rules.stream().flatMap(each -> rule(each).stream()).toList()
                 : List.of();
+    }
+
+    private Optional<Policy.Protection> protection(Node node) {
+        Map<String, Node> fields =
+                fields(node, List.of("protected", "approvals", "allowSelfMerge"));
+        boolean isProtected = flag(fields, "protected");
+        expect(
+                isProtected || (fields.size() == 1 && fields.containsKey("protected")),
+                node,
+                "newGraphs needs 'protected: true', or 'protected: false' and nothing else");
+        String approvals = Optional.ofNullable(fields.get("approvals")).map(this::text).orElse("0");
+        int max = Policy.Protection.APPROVALS_MAX;
+        boolean isValid =
+                expect(
+                        approvals.matches("[0-9]{1,2}") && Integer.parseInt(approvals) <= max,
+                        fields.getOrDefault("approvals", node),
+                        "expected 0 to %d approvals".formatted(max));
+        return isProtected && isValid
+                ? Optional.of(
+                        new Policy.Protection(
+                                Integer.parseInt(approvals), flag(fields, "allowSelfMerge")))
+                : Optional.empty();
+    }
+
+    private boolean flag(Map<String, Node> fields, String name) {
+        Node node = fields.get(name);
+        return node != null
+                && expect(text(node).matches("true|false"), node, "expected true or false")
+                && text(node).equals("true");
     }
 
     private Optional<Policy.Rule> rule(Node node) {
@@ -180,9 +211,9 @@ final class PolicyParser {
                                 id,
                                 actions,
                                 Set.of(),
-                                patterns(field.apply("graphs")),
+                                patterns(field.apply("graphs"), true),
                                 fields.containsKey("branches")
-                                        ? patterns(field.apply("branches"))
+                                        ? patterns(field.apply("branches"), false)
                                         : Grant.ALL,
                                 fields.containsKey("queries")
                                         ? some(field.apply("queries")).stream()
@@ -220,7 +251,7 @@ final class PolicyParser {
         return name;
     }
 
-    private List<String> patterns(Node list) {
+    private List<String> patterns(Node list, boolean ofGraphs) {
         return some(list).stream()
                 .filter(each ->
                         expect(
@@ -233,8 +264,33 @@ final class PolicyParser {
                                 each,
                                 "'%1$s' is not read as a prefix: write '%1$s*'"
                                         .formatted(text(each))))
+                .filter(each -> confinesUser(each, ofGraphs))
                 .map(this::text)
                 .toList();
+    }
+
+    /**
+     * People can choose their names at a provider. So a name must select only a part of a namespace
+     * that is meant for users, and no part of another user's.
+     */
+    private boolean confinesUser(Node node, boolean ofGraphs) {
+        String pattern = text(node);
+        int at = pattern.indexOf(Policy.USER);
+        return at < 0
+                || (expect(
+                                !pattern.substring(0, at).contains("*")
+                                        && Stream.of(pattern.split("/", -1))
+                                                .allMatch(part ->
+                                                        part.equals(Policy.USER)
+                                                                || !part.contains(Policy.USER)),
+                                node,
+                                "'%s' also matches the names of other users: {user} must be all that is between two slashes, with no * before it"
+                                        .formatted(pattern))
+                        && expect(
+                                at > 0 || !ofGraphs,
+                                node,
+                                "'%1$s' gives a user called cust the graphs of that name: begin with a prefix that only users' graphs have, as in 'home/%1$s'"
+                                        .formatted(pattern)));
     }
 
     private List<Node> some(Node node) {

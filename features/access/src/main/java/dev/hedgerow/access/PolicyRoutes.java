@@ -208,6 +208,9 @@ record PolicyRoutes(Core core) {
         policy.groups()
                 .forEach((name, members) -> parts.put("the group " + name, Set.copyOf(members)));
         policy.rules().forEach(rule -> parts.put("the rule " + rule.grant().rule(), rule));
+        policy.newGraphs()
+                .ifPresent(each ->
+                        parts.put("the protection of new graphs (%s)".formatted(each), each));
         return parts;
     }
 

@@ -13,15 +13,16 @@ import dev.hedgerow.api.SignIn;
 import dev.hedgerow.api.UserEndpoints;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.SignIns;
+import dev.hedgerow.core.Users;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.io.IOException;
 import java.net.MalformedURLException;
@@ -47,6 +48,7 @@ final class Providers {
     private static final int WAITING_MAX = 8;
     private static final int CACHED_MAX = 1_000;
     private static final int TEXT_MAX = 500;
+    private static final int USERS_AT_ONCE = 20;
 
     private final Core core;
     private final ProviderClient client;
@@ -112,17 +114,21 @@ final class Providers {
         return Accounts.SERVICE.key("oidc", "%.100s".formatted(tenant));
     }
 
-    private static Key ofIssuer(String issuer) {
-        return Accounts.SERVICE.key("oidc-issuer", Digests.sha256(issuer));
-    }
-
     static Optional<Provider> find(Reader reader, String tenant) {
         return reader.get(key(tenant))
                 .map(row -> JsonMapper.shared().readValue(row.value(), Provider.class));
     }
 
     static Optional<Provider> byIssuer(Reader reader, String issuer) {
-        return reader.get(ofIssuer(issuer)).flatMap(row -> find(reader, row.tuple().string(0)));
+        return reader.get(Users.ofIssuer(issuer))
+                .flatMap(row -> find(reader, row.tuple().string(0)));
+    }
+
+    /** Whether the provider can still sign users of its tenant in. */
+    static boolean admits(Reader reader, Provider provider) {
+        return reader.get(Users.ofIssuer(provider.issuer()))
+                .filter(row -> row.tuple().string(0).equals(provider.tenant()))
+                .isPresent();
     }
 
     Provider require(String tenant) {
@@ -188,27 +194,24 @@ final class Providers {
         Principal principal = call.principal();
         core.authorizer().checkOperator(principal, Privilege.ADMINISTER, MANAGE);
         Provider provider = discover(request.tenant(), completed(request.body()));
+        String act = "oidc " + request;
+        if (core.once().previousResult(principal, call.key(), act).isEmpty()) {
+            core.store().transact(tx -> replaced(tx, provider)).ifPresent(this::retire);
+        }
         var _ =
                 core.once()
                         .execute(
                                 principal,
                                 call.key(),
-                                "oidc " + request,
+                                act,
                                 tx -> {
-                                    TokenUseCases.requireTenant(tx, provider.tenant());
-                                    find(tx, provider.tenant())
-                                            .ifPresent(old -> tx.delete(ofIssuer(old.issuer())));
-                                    if (byIssuer(tx, provider.issuer()).isPresent()) {
-                                        throw HedgerowException.of(
-                                                Failure.ALREADY_EXISTS,
-                                                "Another tenant has the issuer %s: give each a realm of its own"
-                                                        .formatted(provider.issuer()));
-                                    }
+                                    replaced(tx, provider)
+                                            .ifPresent(old -> requireRetired(tx, old));
                                     tx.put(
                                             key(provider.tenant()),
                                             JsonMapper.shared().writeValueAsBytes(provider));
                                     tx.put(
-                                            ofIssuer(provider.issuer()),
+                                            Users.ofIssuer(provider.issuer()),
                                             Tuple.of(provider.tenant()));
                                     core.audit()
                                             .record(
@@ -222,6 +225,65 @@ final class Providers {
                                 });
         keys.invalidate(provider.keys());
         return provider.settings();
+    }
+
+    /** The provider with another issuer whose place this one takes. */
+    private static Optional<Provider> replaced(Reader reader, Provider provider) {
+        TokenUseCases.requireTenant(reader, provider.tenant());
+        if (byIssuer(reader, provider.issuer()).isPresent() && !admits(reader, provider)) {
+            throw HedgerowException.of(
+                    Failure.ALREADY_EXISTS,
+                    "Another tenant has the issuer %s: give each a realm of its own"
+                            .formatted(provider.issuer()));
+        }
+        return find(reader, provider.tenant())
+                .filter(old -> !old.issuer().equals(provider.issuer()));
+    }
+
+    /**
+     * Stops sign-ins, and ends the sessions and tokens of the provider's users. They are too many
+     * for one transaction. So the provider's row stays until the caller deletes it, and a request
+     * that has failed can be repeated.
+     */
+    private void retire(Provider old) {
+        var _ =
+                core.store()
+                        .transact(tx -> {
+                            if (admits(tx, old)) {
+                                Users.removeIssuer(tx, old.issuer());
+                            }
+                            return old;
+                        });
+        Optional<String> next = Optional.of("");
+        while (next.isPresent()) {
+            String after = next.get();
+            next = core.store().transact(tx -> signOut(tx, old, after));
+        }
+        var _ = core.accessTokens().confirmRevocations();
+    }
+
+    /** Returns the last user of a page, if there may be more. */
+    private Optional<String> signOut(Transaction tx, Provider old, String after) {
+        List<Users.User> page = Users.list(tx, old.tenant(), after, USERS_AT_ONCE);
+        for (Users.User user : page) {
+            if (user.issuer().equals(Optional.of(old.issuer()))) {
+                core.accessTokens().endAll(tx, old.tenant(), user.id());
+                Users.put(
+                        tx,
+                        old.tenant(),
+                        user.withoutProvider(core.environment().clock().instant()));
+            }
+        }
+        return page.size() < USERS_AT_ONCE ? Optional.empty() : Optional.of(page.getLast().name());
+    }
+
+    private static void requireRetired(Reader reader, Provider old) {
+        if (admits(reader, old)) {
+            throw HedgerowException.of(
+                    Failure.TRANSACTION_CONFLICT,
+                    "Another request has set the identity provider of %s meanwhile: try again"
+                            .formatted(old.tenant()));
+        }
     }
 
     private static SignIn.Provider completed(SignIn.Provider given) {
@@ -283,16 +345,20 @@ final class Providers {
 
     private SignIn.Provider delete(Call call, String tenant) {
         core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, MANAGE);
+        String act = "delete oidc " + tenant;
+        if (core.once().previousResult(call.principal(), call.key(), act).isEmpty()) {
+            retire(require(tenant));
+        }
         return JsonMapper.shared()
                 .readValue(
                         core.once()
                                 .execute(
                                         call.principal(),
                                         call.key(),
-                                        "delete oidc " + tenant,
+                                        act,
                                         tx -> {
                                             Provider old = require(tx, tenant);
-                                            tx.delete(ofIssuer(old.issuer()));
+                                            requireRetired(tx, old);
                                             tx.delete(key(tenant));
                                             core.audit()
                                                     .record(

@@ -2,26 +2,27 @@ package dev.hedgerow.access;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hedgerow.core.Turns;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /**
- * Exponential back-off for guessed passwords. An attempt counts before it is checked, so that
- * parallel ones gain nothing.
+ * Exponential back-off for guessed passwords. Only wrong ones count. The attempts of an address,
+ * and those for a user, take turns, so that parallel ones gain nothing.
  */
 final class Throttle {
     private static final int KEYS_MAX = 100_000;
     private static final Duration FORGOTTEN = Duration.ofHours(1);
 
     private final InstantSource clock;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Turns<String> addresses = new Turns<>();
+    private final Turns<String> users = new Turns<>();
     private final Cache<String, State> states =
             Caffeine.newBuilder().maximumSize(KEYS_MAX).executor(Runnable::run).build();
 
@@ -51,51 +52,64 @@ final class Throttle {
     }
 
     /**
+     * Returns whether the password is right.
+     *
+     * @param check an exception from it counts as no attempt
      * @throws HedgerowException UNAUTHENTICATED if it is too early
      */
-    void attempt(String user, String address) {
-        Instant now = clock.instant();
-        lock.lock();
-        try {
-            var next = new HashMap<String, State>();
-            for (Limit limit : limits(user, address)) {
-                State state =
-                        Optional.ofNullable(states.getIfPresent(limit.key()))
-                                .filter(old -> old.next().plus(FORGOTTEN).isAfter(now))
-                                .orElse(new State(0, now));
-                if (state.next().isAfter(now)) {
-                    throw HedgerowException.of(
-                            Failure.UNAUTHENTICATED,
-                            "Too many passwords were wrong; try again in %d s"
-                                    .formatted(
-                                            Duration.between(now, state.next()).toSeconds() + 1));
-                }
-                int excess = state.failures() + 1 - limit.free();
-                next.put(
-                        limit.key(),
-                        new State(
-                                state.failures() + 1,
-                                now.plusSeconds(
-                                        excess < 0
-                                                ? 0
-                                                : Math.min(
-                                                        1L << Math.min(excess, 30),
-                                                        limit.longest().toSeconds()))));
+    boolean attempt(String user, String address, BooleanSupplier check) {
+        // a guess that is too early does not wait for its turn
+        requireDue(user, address);
+        return addresses.take(
+                address,
+                () ->
+                        users.take(
+                                user,
+                                () -> {
+                                    requireDue(user, address);
+                                    boolean isRight = check.getAsBoolean();
+                                    if (isRight) {
+                                        succeeded(user, address);
+                                    } else {
+                                        limits(user, address).forEach(this::failed);
+                                    }
+                                    return isRight;
+                                }));
+    }
+
+    private State state(Limit limit, Instant now) {
+        return Optional.ofNullable(states.getIfPresent(limit.key()))
+                .filter(old -> old.next().plus(FORGOTTEN).isAfter(now))
+                .orElse(new State(0, now));
+    }
+
+    private void requireDue(String user, String address) {
+        for (Limit limit : limits(user, address)) {
+            State state = state(limit, clock.instant());
+            Duration wait = Duration.between(clock.instant(), state.next());
+            if (state.failures() >= limit.free() && wait.isPositive()) {
+                throw HedgerowException.of(
+                        Failure.UNAUTHENTICATED,
+                        "Too many passwords were wrong; try again in %d s"
+                                .formatted(wait.toSeconds() + 1));
             }
-            states.putAll(next);
-        } finally {
-            lock.unlock();
         }
     }
 
+    private void failed(Limit limit) {
+        Instant now = clock.instant();
+        int failures = state(limit, now).failures() + 1;
+        int excess = failures - limit.free();
+        long seconds =
+                excess < 0 ? 0 : Math.min(1L << Math.min(excess, 30), limit.longest().toSeconds());
+        states.put(limit.key(), new State(failures, now.plusSeconds(seconds)));
+    }
+
     /** One right password does not excuse the guesses of its address for other users. */
-    void succeeded(String user, String address) {
+    private void succeeded(String user, String address) {
         states.invalidate(address + " " + user);
         if (known.asMap().put(address + " " + user, true) == null) {
             states.invalidate(" " + user);
-            states.asMap()
-                    .computeIfPresent(
-                            address, (_, old) -> new State(old.failures() - 1, clock.instant()));
         }
     }
 }

@@ -33,11 +33,13 @@ final class TokenRoutes {
                 Route.of(AccessEndpoints.LIST_TOKENS, this::list)
                         .forPersonsAndAdministrators("list tokens"),
                 Route.of(AccessEndpoints.CREATE_TOKEN, this::create)
-                        .forPersonsAndAdministrators("create tokens"),
+                        .forPersonsAndAdministrators("create tokens")
+                        .auditedByItself(),
                 Route.of(AccessEndpoints.SHOW_OWN_TOKEN, (call, _) -> tokens.self(call.principal()))
                         .admittingLimitedTokens(),
                 Route.of(AccessEndpoints.REVOKE_TOKEN, this::revoke)
-                        .forPersonsAndAdministrators("revoke tokens"));
+                        .forPersonsAndAdministrators("revoke tokens")
+                        .auditedByItself());
     }
 
     private Token create(Call call, CreateToken body) {

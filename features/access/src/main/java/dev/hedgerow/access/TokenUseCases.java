@@ -121,10 +121,7 @@ final class TokenUseCases {
                                             "create a token",
                                             "",
                                             token.id(),
-                                            "%s, to %s"
-                                                    .formatted(
-                                                            token.name(),
-                                                            ResponseFormats.word(token.right())));
+                                            token.summary());
                             return token.id();
                         });
         if (idempotentResult.replayed()) {

@@ -97,7 +97,8 @@ final class UserRoutes {
                                                 call.principal().actor(),
                                                 List.of(body.current(), body.password()),
                                                 Optional.empty()))
-                        .forPersonsAndAdministrators("change a password"));
+                        .forPersonsAndAdministrators("change a password")
+                        .auditedByItself());
     }
 
     private Changed answer(

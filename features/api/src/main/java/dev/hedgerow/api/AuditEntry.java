@@ -10,12 +10,12 @@ import java.util.Optional;
  * Who did what. It has no row, key, parameter, password or query text.
  *
  * @param user the name, or the id after the deletion of the user
- * @param client the name of the token or agent
+ * @param client the name of the token or agent, or of the rule or work of the node that has acted
  * @param token its id, or that of the session
  * @param address of the client
  * @param graph its name at that time
  * @param outcome {@code requested} was written before an action that can have failed
- * @param result the id of a commit or operation, or a setting
+ * @param result the id of a commit or operation, a setting, or the code of a refusal
  * @param count of sign-ins, refusals or checks of the right to read, in the minute before {@code
  *     time}; else 1
  */

@@ -158,9 +158,9 @@ public interface ReviewEndpoints {
     record MergeReviewRequest(String graph, String review, Review.MergeReview body) {}
 
     /**
-     * Opens a review that undoes a merge. Its branch {@code undo/REVIEW-SUFFIX} starts at the merge
-     * and has the rows before it. Later commits stay; where they changed the same values, the new
-     * review has conflicts.
+     * Opens a review that undoes a merge. Its branch {@code undo/REVIEW-SUFFIX}, after the prefix
+     * of the branches that the caller may write, starts at the merge and has the rows before it.
+     * Later commits stay; where they changed the same values, the new review has conflicts.
      */
     Endpoint<OfReview, Review> UNDO_REVIEW =
             Endpoint.post("/v1/graphs/{graph}/reviews/{review}/undo", OfReview.class, Review.class)

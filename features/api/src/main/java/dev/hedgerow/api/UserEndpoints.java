@@ -98,8 +98,8 @@ public interface UserEndpoints {
                     SignIn.Provider.class);
 
     /**
-     * Sets the identity provider of a tenant, whose host must be in {@code oidc-hosts}. This is for
-     * the operator.
+     * Sets the identity provider of a tenant, whose host must be in {@code oidc-hosts}. Another
+     * issuer ends the sessions and tokens of the users of the old one. This is for the operator.
      */
     Endpoint<SetOidcRequest, SignIn.Provider> SET_OIDC =
             Endpoint.put("/v1/tenants/{tenant}/oidc", SetOidcRequest.class, SignIn.Provider.class);
@@ -107,8 +107,8 @@ public interface UserEndpoints {
     record SetOidcRequest(String tenant, SignIn.Provider body) {}
 
     /**
-     * Removes the identity provider of a tenant. Sessions last until they expire. This is for the
-     * operator.
+     * Removes the identity provider of a tenant, and ends the sessions and tokens of its users.
+     * This is for the operator.
      */
     Endpoint<AccessEndpoints.OfTenant, SignIn.Provider> DELETE_OIDC =
             Endpoint.delete(

@@ -28,7 +28,8 @@ final class ArchiveRoutes {
                 Route.of(ArchiveEndpoints.HIBERNATE_GRAPH, this::hibernate)
                         .needs(Privilege.ADMINISTER, "hibernate a graph"),
                 Route.of(ArchiveEndpoints.WAKE_GRAPH, this::wake)
-                        .needs(Privilege.READ, "wake a graph"),
+                        .needs(Privilege.READ, "wake a graph")
+                        .unaudited("Any read does the same"),
                 Route.of(ArchiveEndpoints.BACK_UP_GRAPH, this::backUp)
                         .needs(Privilege.ADMINISTER, "back up a graph"),
                 Route.of(ArchiveEndpoints.BACK_UP_CELL, (call, _) -> backUpCell(call))
@@ -39,7 +40,10 @@ final class ArchiveRoutes {
                                 (call, _) -> archives.check(call.principal()))
                         .needs(Privilege.ADMINISTER, "check the archive"),
                 Route.of(ArchiveEndpoints.RESTORE_BACKUP, this::restore)
-                        .needs(Privilege.ADMINISTER, "restore a backup"));
+                        .needs(Privilege.ADMINISTER, "restore a backup")
+                        .announced(
+                                Graph.RestoreBackup.class,
+                                request -> "%s as %s".formatted(request.graph(), request.name())));
     }
 
     private Operation hibernate(Call call, OfGraph request) {

@@ -28,10 +28,12 @@ final class AutomationRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(AutomationEndpoints.START_OPERATIONS, this::start)
-                        .needs(Privilege.WRITE, "start operations"),
+                        .needs(Privilege.WRITE, "start operations")
+                        .unaudited("Each operation names who has started it"),
                 Route.of(AutomationEndpoints.LIST_SCHEDULES, this::schedules),
                 Route.of(AutomationEndpoints.PUT_SCHEDULE, this::putSchedule)
-                        .needs(Privilege.ADMINISTER, "change a schedule"),
+                        .needs(Privilege.ADMINISTER, "change a schedule")
+                        .announced(PutScheduleRequest.class, AutomationRoutes::details),
                 Route.of(AutomationEndpoints.DELETE_SCHEDULE, this::deleteSchedule)
                         .needs(Privilege.ADMINISTER, "change a schedule"),
                 Route.of(
@@ -44,7 +46,8 @@ final class AutomationRoutes {
                         .needs(Privilege.ADMINISTER, "change a schedule"),
                 Route.of(AutomationEndpoints.LIST_WEBHOOKS, (call, _) -> webhooks(call)),
                 Route.of(AutomationEndpoints.PUT_WEBHOOK, this::putWebhook)
-                        .needs(Privilege.ADMINISTER, "change a webhook"),
+                        .needs(Privilege.ADMINISTER, "change a webhook")
+                        .announced(PutWebhookRequest.class, AutomationRoutes::details),
                 Route.of(AutomationEndpoints.DELETE_WEBHOOK, this::deleteWebhook)
                         .needs(Privilege.ADMINISTER, "delete a webhook"),
                 Route.of(AutomationEndpoints.TEST_WEBHOOK, this::testWebhook)
@@ -104,5 +107,22 @@ final class AutomationRoutes {
 
     private Operation testWebhook(Call call, OfWebhook request) {
         return automation.testWebhook(call.principal(), request.name(), call.key());
+    }
+
+    private static String details(PutScheduleRequest request) {
+        var body = request.body();
+        return "%s%s, %s"
+                .formatted(
+                        body.action(),
+                        body.branch().map(" of "::concat).orElse(""),
+                        body.cron()
+                                .orElseGet(
+                                        () -> "every %d ms".formatted(body.everyMs().orElse(0L))));
+    }
+
+    /** The URL can contain a secret. */
+    private static String details(PutWebhookRequest request) {
+        return "%s of %s"
+                .formatted(request.body().events(), request.body().graph().orElse("all graphs"));
     }
 }

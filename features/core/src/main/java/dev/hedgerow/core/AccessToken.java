@@ -1,8 +1,10 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.store.Tuple;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * An access token or a session, without its secret.
@@ -82,8 +85,26 @@ public record AccessToken(
 
     /** The name in commits and operations. */
     public String actor() {
-        return owner.map(user -> name.isEmpty() ? user.name() : user.name() + Principal.VIA + name)
+        return owner.map(user -> name.isEmpty() ? user.name() : user.name() + Actors.VIA + name)
                 .orElse(name);
+    }
+
+    /** What it allows, for the audit log. */
+    public String summary() {
+        var parts = new ArrayList<>(List.of(name, "to " + ResponseFormats.word(right)));
+        expires.ifPresent(end -> parts.add("until " + ResponseFormats.time(end)));
+        owner.ifPresent(_ -> parts.add("for its creator"));
+        scope.branches().ifPresent(prefix -> parts.add("branches '%s'".formatted(prefix)));
+        scope.graphs()
+                .ifPresent(ids ->
+                        parts.add(
+                                "graphs "
+                                        + Stream.concat(
+                                                        scope.patterns().stream(),
+                                                        ids.stream().map(GraphId::value))
+                                                .toList()));
+        scope.queries().ifPresent(names -> parts.add("queries " + names));
+        return String.join(", ", parts);
     }
 
     Grant grant() {

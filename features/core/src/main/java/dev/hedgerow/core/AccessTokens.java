@@ -310,6 +310,10 @@ public final class AccessTokens {
                                         Principal.Kind.PERSON, "", "", "", Optional.of(""), "")));
     }
 
+    Policy policy(String tenant) {
+        return policies.present(rows::get, tenant);
+    }
+
     /** The token or session of a caller. */
     public Optional<AccessToken> of(Principal principal) {
         return rows.get(key(principal)).map(AccessToken::decode);
@@ -323,7 +327,7 @@ public final class AccessTokens {
      */
     public void requireValid(Reader now, Principal principal) {
         var read = reading(now);
-        requireGrants(
+        Permissions.requireGrants(
                 principal,
                 read.apply(key(principal))
                         .map(AccessToken::decode)
@@ -343,7 +347,7 @@ public final class AccessTokens {
         boolean isSession = principal.kind().isSession();
         String tenant = principal.tenant();
         String name = Principal.person(principal.actor());
-        requireGrants(
+        Permissions.requireGrants(
                 principal,
                 read.apply(key(principal))
                         .map(AccessToken::decode)
@@ -353,32 +357,12 @@ public final class AccessTokens {
                                 read.apply(Users.key(tenant, name))
                                         .map(Users::decode)
                                         .filter(user ->
-                                                isSession
-                                                        && user.issuer().isPresent()
-                                                        && !user.isDisabled())
+                                                isSession && Users.hasProvider(read, tenant, user))
                                         .flatMap(_ -> grantsOf(read, tenant, name))));
     }
 
     private Function<Key, Optional<Tuple>> reading(Reader now) {
         return areHere() ? key -> now.get(key).map(Reader.Entry::tuple) : rows::get;
-    }
-
-    private static void requireGrants(Principal principal, Optional<List<Grant>> ofCredential) {
-        List<Grant> present =
-                ofCredential.orElseThrow(() ->
-                        expired(
-                                "The access token %s was revoked or has expired; ask for another one"
-                                        .formatted(principal.credential().id()),
-                                principal.kind() == Principal.Kind.PERSON));
-        if (principal.credential().user().isPresent()
-                && !present.equals(principal.grants())
-                && !principal.grants().stream()
-                        .allMatch(old -> present.stream().anyMatch(each -> each.covers(old)))) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN,
-                    "The policy has changed a grant of %s since this work began; try it again"
-                            .formatted(principal.actor()));
-        }
     }
 
     /** Whether {@link #requireValid} passes, or cannot tell now. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -32,6 +33,7 @@ public final class AuditLog {
     private static final KeyRange ALL = KeyRange.below(SERVICE, Tuple.of("audit"));
     private static final int COUNTED_MAX = 10_000;
     private static final int TEXT_MAX = 300;
+    private static final int RESULT_MAX = 2_000;
     private static final int PAGE = 1_000;
 
     private final Store store;
@@ -64,13 +66,18 @@ public final class AuditLog {
                             : principal
                                     .actor()
                                     .substring(Principal.person(principal.actor()).length())
-                                    .replaceFirst(Principal.VIA, "");
+                                    .replaceFirst(Actors.VIA, "");
             return new Subject(
                     principal.tenant(),
                     credential.user().orElse(""),
                     client,
                     credential.id(),
                     credential.address());
+        }
+
+        /** The node, which acts for nobody. */
+        static Subject ofNode(String tenant, String actor) {
+            return new Subject(tenant, "", actor, "", "");
         }
 
         public static Subject unknown(String tenant, String address) {
@@ -121,7 +128,14 @@ public final class AuditLog {
      * cure, so then the node's log has it.
      */
     public void announce(Principal principal, String action, String graph, String object) {
-        var event = new Event(Subject.of(principal), action, graph, object, Outcome.REQUESTED, "");
+        announce(principal, action, graph, object, "");
+    }
+
+    /** The same with what the request sets. */
+    public void announce(
+            Principal principal, String action, String graph, String object, String details) {
+        var event =
+                new Event(Subject.of(principal), action, graph, object, Outcome.REQUESTED, details);
         try {
             var _ = store.transact(tx -> put(tx, event, 1));
         } catch (HedgerowException e) {
@@ -145,14 +159,13 @@ public final class AuditLog {
                                         event.action(),
                                         event.graph(),
                                         event.object(),
-                                        event.outcome().name(),
-                                        event.result())
+                                        event.outcome().name())
                                 .map(AuditLog::shortened)
                                 .toList());
         tx.putVersionstamped(
                 SERVICE,
                 Tuple.of("audit", Tuple.COMMIT_STAMP, sequence.incrementAndGet()),
-                row.with(count));
+                row.with(cut(event.result(), RESULT_MAX), count));
         return event;
     }
 
@@ -161,7 +174,30 @@ public final class AuditLog {
      * apart, and beyond twice that, callers: so one caller cannot hide the others, nor itself.
      */
     public void count(Subject subject, String action, String graph, Outcome outcome) {
-        var event = new Event(subject, shortened(action), shortened(graph), "", outcome, "");
+        count(subject, action, graph, "", outcome, "");
+    }
+
+    /** Counts a refusal that a rule other than a grant has caused. Its message could quote rows. */
+    public void countRefusal(
+            Principal principal, String action, String graph, String object, Failure failure) {
+        count(Subject.of(principal), action, graph, object, Outcome.REFUSED, failure.code());
+    }
+
+    private void count(
+            Subject subject,
+            String action,
+            String graph,
+            String object,
+            Outcome outcome,
+            String result) {
+        var event =
+                new Event(
+                        subject,
+                        shortened(action),
+                        shortened(graph),
+                        shortened(object),
+                        outcome,
+                        result);
         if (counted.size() >= COUNTED_MAX && !counted.containsKey(event)) {
             event = new Event(subject, "others", "", "", outcome, "");
         }
@@ -175,7 +211,16 @@ public final class AuditLog {
     }
 
     static String shortened(String text) {
-        return text.substring(0, Math.min(text.length(), TEXT_MAX));
+        return cut(text, TEXT_MAX);
+    }
+
+    private static String cut(String text, int max) {
+        if (text.length() <= max) {
+            return text;
+        }
+        return text.substring(
+                        0, Character.isHighSurrogate(text.charAt(max - 2)) ? max - 2 : max - 1)
+                + "…";
     }
 
     void countRead(Principal principal, String graph) {

@@ -80,7 +80,7 @@ public final class Authorizer {
                         principal,
                         on(needed, graph.id(), graph.name())
                                 .and(grant -> grant.includesBranch(branch.name())))
-                && !belongsToAnother(principal, branch);
+                && !belongsToAnother(principal, graph, branch);
     }
 
     public static boolean allowsInTenant(Principal principal, Privilege needed) {
@@ -306,7 +306,8 @@ public final class Authorizer {
             Principal principal, Privilege needed, String what, String nameOrId, String branch) {
         Graph graph = graph(principal, needed, what, nameOrId);
         checkBranch(principal, needed, what, graph.entry(), branch);
-        if (keepsPrivate(principal) && belongsToAnother(principal, graph.branch(branch))) {
+        if (keepsPrivate(principal, graph.entry())
+                && belongsToAnother(principal, graph.entry(), graph.branch(branch))) {
             throw refuse(
                     principal,
                     what,
@@ -365,16 +366,20 @@ public final class Authorizer {
                         principal, what, entry(principal, Privilege.ADMINISTER, what, nameOrId)));
     }
 
-    /** Tokens that share a branch prefix do not share the branches that they create. */
-    static boolean keepsPrivate(Principal principal) {
-        return principal.kind() == Principal.Kind.TOKEN
-                && !principal.grants().getFirst().hasAllBranches();
+    /** Tokens and agents that may write only some branches do not share those that they create. */
+    static boolean keepsPrivate(Principal principal, CatalogEntry graph) {
+        return principal.kind() != Principal.Kind.PERSON
+                && principal.kind() != Principal.Kind.NODE
+                && !allows(
+                        principal,
+                        on(Privilege.WRITE, graph.id(), graph.name()).and(Grant::hasAllBranches));
     }
 
-    private static boolean belongsToAnother(Principal principal, Branch branch) {
-        return keepsPrivate(principal)
-                && branch.rules().isPrivate()
-                && !branch.actor().equals(principal.actor());
+    private static boolean belongsToAnother(
+            Principal principal, CatalogEntry graph, Branch branch) {
+        return branch.rules().isPrivate()
+                && !branch.actor().equals(principal.actor())
+                && keepsPrivate(principal, graph);
     }
 
     /**
@@ -401,22 +406,21 @@ public final class Authorizer {
     public Graph change(
             Principal principal, Privilege needed, String what, String nameOrId, String branch) {
         Graph graph = branch(principal, needed, what, nameOrId, branch);
-        checkProtection(principal, what, graph.entry(), graph.findBranch(branch));
+        checkProtection(principal, what, graph, graph.findBranch(branch));
         return graph;
     }
 
-    void checkProtection(
-            Principal principal, String what, CatalogEntry graph, Optional<Branch> branch) {
+    void checkProtection(Principal principal, String what, Graph graph, Optional<Branch> branch) {
         if (branch.isPresent() && !mayCommit(principal, graph, branch.get())) {
             String name = branch.get().name();
             throw refuse(
                     principal,
                     what,
-                    graph.name(),
+                    graph.entry().name(),
                     HedgerowException.of(
                             Failure.FORBIDDEN,
                             "The branch %s of %s is protected: %s on another branch, and open a review of it"
-                                    .formatted(name, graph.name(), what),
+                                    .formatted(name, graph.entry().name(), what),
                             Map.of("actor", principal.actor(), "branch", name)));
         }
     }
@@ -432,15 +436,16 @@ public final class Authorizer {
      */
     public static boolean mayCommit(Principal principal, Graph graph, String branch) {
         return graph.findBranch(branch)
-                .map(found -> mayCommit(principal, graph.entry(), found))
+                .map(found -> mayCommit(principal, graph, found))
                 .orElse(true);
     }
 
-    private static boolean mayCommit(Principal principal, CatalogEntry graph, Branch branch) {
+    private static boolean mayCommit(Principal principal, Graph graph, Branch branch) {
         return !branch.rules().isProtected()
-                || (allows(principal, Privilege.ADMINISTER, graph, branch)
+                || (allows(principal, Privilege.ADMINISTER, graph.entry(), branch)
                         && (branch.rules().approvals() == 0
-                                || principal.kind() == Principal.Kind.NODE));
+                                || principal.kind() == Principal.Kind.NODE))
+                || GraphCreation.isUnfinished(principal, graph, branch);
     }
 
     /**
@@ -455,6 +460,10 @@ public final class Authorizer {
         checkStorage(principal);
         sizes.checkTier(graph.entry());
         return graph;
+    }
+
+    Optional<Policy.Protection> protectionOfNewGraphs(Principal principal) {
+        return tokens.policy(principal.tenant()).newGraphs();
     }
 
     /** Fails with LIMIT_EXCEEDED if the caller's tenant has used its disk space. */

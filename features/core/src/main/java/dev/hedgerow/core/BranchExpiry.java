@@ -41,11 +41,14 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
     private static final int PAGE = 500;
 
     private final Engine engine;
+    private final AuditLog audit;
     private final Supplier<Optional<BranchUseCases.ReviewLog>> reviews;
     private final LongAdder deleted = new LongAdder();
 
-    BranchExpiry(Engine engine, Supplier<Optional<BranchUseCases.ReviewLog>> reviews) {
+    BranchExpiry(
+            Engine engine, AuditLog audit, Supplier<Optional<BranchUseCases.ReviewLog>> reviews) {
         this.engine = engine;
+        this.audit = audit;
         this.reviews = reviews;
     }
 
@@ -107,7 +110,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
                                 end(tx, graph, branch, () -> graph.head(tx, branch.name()))
                                         .filter(engine.store().expiryTime()::isAfter)
                                         .isPresent();
-                count += deleteIf(graph, each.name(), isOver) ? 1 : 0;
+                count += deleteIf(graph, each.name(), "its time to live", isOver) ? 1 : 0;
                 steps.progress().at(count, "branches");
             }
         }
@@ -137,6 +140,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
                 deleteIf(
                         graph,
                         name,
+                        "its merge",
                         (tx, branch) ->
                                 GraphSettings.lifetime(tx, graph.id(), name)
                                                 .flatMap(Lifetime::deleteOnMerge)
@@ -144,7 +148,8 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
                                         && graph.head(tx, name).equals(merged));
     }
 
-    private boolean deleteIf(Graph graph, String name, BiPredicate<Transaction, Branch> isOver) {
+    private boolean deleteIf(
+            Graph graph, String name, String cause, BiPredicate<Transaction, Branch> isOver) {
         try {
             boolean isDeleted =
                     engine.store()
@@ -156,7 +161,7 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
                                                                 && !isNeeded(tx, graph, branch))
                                                 .isPresent();
                                 if (ends) {
-                                    engine.deleteBranch(tx, graph, name, KIND);
+                                    delete(tx, graph, name, cause);
                                 }
                                 return ends;
                             });
@@ -173,6 +178,19 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
             }
             return false;
         }
+    }
+
+    private void delete(Transaction tx, Graph graph, String name, String cause) {
+        var event =
+                new AuditLog.Event(
+                        AuditLog.Subject.ofNode(graph.entry().tenant(), KIND),
+                        "delete a branch",
+                        graph.entry().name(),
+                        name,
+                        AuditLog.Outcome.DONE,
+                        "%s, after %s".formatted(graph.head(tx, name), cause));
+        engine.deleteBranch(tx, graph, name, KIND);
+        var _ = audit.put(tx, event, 1);
     }
 
     private boolean isNeeded(Transaction tx, Graph graph, Branch branch) {

@@ -32,8 +32,6 @@ import java.util.function.LongConsumer;
 /** Lists branches, tags and history; creates, reverts and deletes branches and tags. */
 public final class BranchUseCases {
     /** The maximum number of branches whose changes are signalled. */
-    private static final int APPROVALS_MAX = 10;
-
     private static final int WATCHED_MAX = 1_000;
 
     private final Engine engine;
@@ -50,7 +48,7 @@ public final class BranchUseCases {
             Quotas quotas) {
         this.quota = new Branch.Quota(quotas.tenant().branches(), quotas.token().branches());
         this.engine = engine;
-        this.expiry = new BranchExpiry(engine, () -> reviews);
+        this.expiry = new BranchExpiry(engine, authorizer.audit(), () -> reviews);
         this.authorizer = authorizer;
         this.idempotentExecutor = idempotentExecutor;
     }
@@ -81,7 +79,7 @@ public final class BranchUseCases {
         var _ = lifetime.map(GraphSettings::encode);
         Graph open = authorizer.graph(principal, Privilege.WRITE, "create a branch", graph);
         authorizer.checkBranch(principal, Privilege.WRITE, "create a branch", open.entry(), name);
-        var rules = new Branch.Rules(false, false, Authorizer.keepsPrivate(principal), 0);
+        var rules = Branch.Rules.open(Authorizer.keepsPrivate(principal, open.entry()));
         Optional<IdempotencyKey> once = idempotency(principal, key);
         Branch created =
                 open.createBranch(
@@ -172,10 +170,12 @@ public final class BranchUseCases {
         Graph open =
                 authorizer.branch(principal, Privilege.ADMINISTER, "protect a branch", graph, name);
         int approvals = wanted.orElse(protect ? open.branch(name).rules().approvals() : 0);
-        if (approvals < 0 || approvals > APPROVALS_MAX || (approvals > 0 && !protect)) {
+        if (approvals < 0
+                || approvals > Policy.Protection.APPROVALS_MAX
+                || (approvals > 0 && !protect)) {
             throw Call.invalid(
                     "A protected branch needs 0 to %d approvals, and another one none"
-                            .formatted(APPROVALS_MAX));
+                            .formatted(Policy.Protection.APPROVALS_MAX));
         }
         if (selfMerge && !protect) {
             throw HedgerowException.of(
@@ -183,6 +183,7 @@ public final class BranchUseCases {
                     "'allowSelfMerge' is an exception from the protection of a branch: protect '%s' too"
                             .formatted(name));
         }
+        String settings = new Policy.Protection(approvals, selfMerge).toString();
         var _ =
                 idempotentExecutor
                         .of(open.id())
@@ -203,10 +204,7 @@ public final class BranchUseCases {
                                                             : "unprotect a branch",
                                                     open.entry().name(),
                                                     name,
-                                                    protect
-                                                            ? "approvals %d, self-merge %s"
-                                                                    .formatted(approvals, selfMerge)
-                                                            : "");
+                                                    protect ? settings : "");
                                     return name;
                                 });
         return details(principal, graph, open.branch(name));

@@ -29,7 +29,7 @@ public record CommitGuard(
     void check(Transaction tx) {
         tokens.requireNotRevoked(tx.snapshot(), principal);
         authorizer.checkProtection(
-                principal, "write", graph.entry(), graph.findBranch(tx.snapshot(), branch));
+                principal, "write", graph, graph.findBranch(tx.snapshot(), branch));
     }
 
     /** For a merge or revert, after its changes. */

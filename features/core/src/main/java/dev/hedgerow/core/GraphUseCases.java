@@ -100,8 +100,9 @@ public final class GraphUseCases {
                         name,
                         wanted,
                         key,
-                        "create graph %s %s\n%s".formatted(name, wanted, schema));
-        return summary(creation.create(request, tx -> engine.graphs().create(tx, graph)));
+                        "create graph %s %s\n%s".formatted(name, wanted, schema),
+                        "create a graph");
+        return summary(creation.create(request, graph));
     }
 
     /** A request to copy a view of a graph as a new graph. */
@@ -416,11 +417,20 @@ public final class GraphUseCases {
                         "discard graph " + id,
                         (tx, change) -> {
                             Graph graph = engine.graphs().open(id);
-                            return graph.head(Branch.MAIN).equals(created.head())
-                                    ? deletion.discard(
-                                                    tx, change, graph.entry(), principal.origin())
-                                            .value()
-                                    : "";
+                            if (!graph.head(Branch.MAIN).equals(created.head())) {
+                                return "";
+                            }
+                            authorizer
+                                    .audit()
+                                    .record(
+                                            tx,
+                                            principal,
+                                            "discard a graph",
+                                            graph.entry().name(),
+                                            id.value(),
+                                            "");
+                            return deletion.discard(tx, change, graph.entry(), principal.origin())
+                                    .value();
                         });
     }
 

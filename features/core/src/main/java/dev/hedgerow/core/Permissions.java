@@ -4,6 +4,7 @@ import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -100,6 +101,27 @@ public final class Permissions {
                             principal.actor(),
                             "needs",
                             "a token that is not limited to queries"));
+        }
+    }
+
+    /**
+     * @param ofCredential its present grants; empty if it has ended
+     */
+    static void requireGrants(Principal principal, Optional<List<Grant>> ofCredential) {
+        List<Grant> present =
+                ofCredential.orElseThrow(() ->
+                        AccessTokens.expired(
+                                "The access token %s was revoked or has expired; ask for another one"
+                                        .formatted(principal.credential().id()),
+                                principal.kind() == Principal.Kind.PERSON));
+        if (principal.credential().user().isPresent()
+                && !present.equals(principal.grants())
+                && !principal.grants().stream()
+                        .allMatch(old -> present.stream().anyMatch(each -> each.covers(old)))) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "The policy has changed a grant of %s since this work began; try it again"
+                            .formatted(principal.actor()));
         }
     }
 }

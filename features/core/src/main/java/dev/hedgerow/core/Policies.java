@@ -9,7 +9,6 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Tuple;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
@@ -62,7 +61,7 @@ public final class Policies {
                                                         .orElseThrow()
                                                         .tuple())
                                         .policy()))
-                .orElse(new Stored(0, "", new Policy(Map.of(), List.of())));
+                .orElse(new Stored(0, "", Policy.NONE));
     }
 
     public static void put(Transaction tx, String tenant, Stored next) {
@@ -80,12 +79,33 @@ public final class Policies {
                 row.string(1).length());
     }
 
+    private static Optional<String> digest(Function<Key, Optional<Tuple>> read, String tenant) {
+        return read.apply(SERVICE.key("policy", tenant))
+                .filter(row -> row.size() > 0)
+                .map(row -> row.string(0));
+    }
+
+    /** The rules can be newer than the digest. */
+    private Parsed parsed(Function<Key, Optional<Tuple>> read, String tenant, String digest) {
+        Parsed policy =
+                Optional.ofNullable(parsed.getIfPresent(digest))
+                        .orElseGet(() ->
+                                parse(
+                                        read.apply(SERVICE.key("policy-rules", tenant))
+                                                .orElseThrow()));
+        parsed.put(policy.digest(), policy);
+        return policy;
+    }
+
+    Policy present(Function<Key, Optional<Tuple>> read, String tenant) {
+        return digest(read, tenant)
+                .map(each -> parsed(read, tenant, each).policy())
+                .orElse(Policy.NONE);
+    }
+
     List<Grant> grants(
             Function<Key, Optional<Tuple>> read, String tenant, String user, List<String> groups) {
-        Optional<String> digest =
-                read.apply(SERVICE.key("policy", tenant))
-                        .filter(row -> row.size() > 0)
-                        .map(row -> row.string(0));
+        Optional<String> digest = digest(read, tenant);
         List<Grant> known =
                 digest.isEmpty()
                         ? List.of()
@@ -93,14 +113,7 @@ public final class Policies {
         if (known != null) {
             return known;
         }
-        // the rules can be newer than the digest
-        Parsed policy =
-                Optional.ofNullable(parsed.getIfPresent(digest.orElseThrow()))
-                        .orElseGet(() ->
-                                parse(
-                                        read.apply(SERVICE.key("policy-rules", tenant))
-                                                .orElseThrow()));
-        parsed.put(policy.digest(), policy);
+        Parsed policy = parsed(read, tenant, digest.orElseThrow());
         return grants.get(
                 new Holder(policy.digest(), user, groups),
                 _ -> policy.policy().grants(user, groups));

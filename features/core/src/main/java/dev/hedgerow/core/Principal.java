@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Origin;
 import java.util.List;
@@ -29,7 +30,6 @@ public record Principal(
         Optional<Grant> ceiling,
         Optional<String> query,
         Credential credential) {
-    static final String VIA = " via ";
 
     /** How a caller is known. */
     public enum Kind {
@@ -86,9 +86,10 @@ public record Principal(
         return credential.kind();
     }
 
-    /** The same caller under another name in commits. */
+    /** The node's own work with the grants and quotas of this caller, who is not its author. */
     public Principal named(String other) {
-        return new Principal(account, other, tenant, grants, ceiling, query, credential);
+        var node = new Credential(Kind.NODE, "", credential.client(), "", Optional.empty(), "");
+        return new Principal(account, other, tenant, grants, ceiling, query, node);
     }
 
     public Principal running(String name) {
@@ -96,12 +97,9 @@ public record Principal(
                 account, actor, tenant, grants, ceiling, Optional.of(name), credential);
     }
 
-    /**
-     * Who answers for the commits of an actor: the owner of a token or agent, or else the actor
-     * itself.
-     */
+    /** See {@link Actors#person}. */
     public static String person(String actor) {
-        return actor.contains(VIA) ? actor.substring(0, actor.indexOf(VIA)) : actor;
+        return Actors.person(actor);
     }
 
     /** The origin of the operations that the caller starts. */

@@ -4,7 +4,7 @@ package dev.hedgerow.core;
  * Limits for a tenant and for each of its tokens.
  *
  * @param tenant the limits for all tokens together
- * @param token the limits for each token
+ * @param token the limits for each token, or for a user with all tokens and agents
  * @param tenantBytes of the graphs of a tenant on disk, with their history; 0 for no limit
  */
 public record Quotas(Quota tenant, Quota token, long tenantBytes) {
@@ -23,5 +23,5 @@ public record Quotas(Quota tenant, Quota token, long tenantBytes) {
      * control.
      */
     public static final Quotas DEFAULT =
-            new Quotas(new Quota(10_000, 1_000, 896, 90), new Quota(10_000, 1_000, 256, 60), 0);
+            new Quotas(new Quota(10_000, 1_000, 896, 90), new Quota(10_000, 250, 256, 60), 0);
 }

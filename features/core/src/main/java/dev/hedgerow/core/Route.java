@@ -3,6 +3,7 @@ package dev.hedgerow.core;
 import dev.hedgerow.api.Endpoint;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * An endpoint with its handler. Before the handler runs, the server rejects unknown query
@@ -11,14 +12,34 @@ import java.util.function.BiFunction;
  * @param handler takes the request record of the endpoint
  * @param right by default, that to read for an endpoint that only reads. The node does not start if
  *     another one has none.
- * @param isAnnounced whether the server writes an entry in the audit log before each call: for
- *     every change that needs an administrator, unless its transaction has one
+ * @param audit how a call gets into the audit log. By default a read does not, and a change that
+ *     needs an administrator is announced. The node does not start if another change has none.
  */
 public record Route(
         Endpoint<?, ?> endpoint,
         BiFunction<Call, Object, Reply> handler,
         Optional<Right> right,
-        boolean isAnnounced) {
+        Optional<Audit> audit) {
+    private static final Audit ANNOUNCED = new Audit.Announced(_ -> "");
+
+    /** How a call gets into the audit log. */
+    public sealed interface Audit {
+        /**
+         * The server writes an entry before each call.
+         *
+         * @param details of the request record; never a secret, a row or free text
+         */
+        record Announced(Function<Object, String> details) implements Audit {}
+
+        /**
+         * The use case writes it. {@code AuditTest} calls each such route, and expects its entry.
+         */
+        record ByItself() implements Audit {}
+
+        /** It has no entry. */
+        record None(String reason) implements Audit {}
+    }
+
     /**
      * What the caller needs somewhere. The use case checks it for its graph and branch.
      *
@@ -42,7 +63,8 @@ public record Route(
                 (call, request) -> handler.apply(call, endpoint.request().cast(request)),
                 Optional.of(new Right(Privilege.READ, "read", false))
                         .filter(_ -> endpoint.effect() == Endpoint.Effect.READ),
-                false);
+                Optional.<Audit>of(new Audit.None("It only reads"))
+                        .filter(_ -> endpoint.effect() == Endpoint.Effect.READ));
     }
 
     public Route needs(Privilege level, String action) {
@@ -50,7 +72,7 @@ public record Route(
                 endpoint,
                 handler,
                 Optional.of(new Right(level, action, false)),
-                level == Privilege.ADMINISTER && endpoint.effect() != Endpoint.Effect.READ);
+                audit.or(() -> Optional.of(ANNOUNCED).filter(_ -> level == Privilege.ADMINISTER)));
     }
 
     /** For stored queries, and for what any caller may know about itself. */
@@ -64,16 +86,37 @@ public record Route(
                 endpoint,
                 handler,
                 Optional.of(new Right(Privilege.ADMINISTER, action, true)),
-                false);
+                audit);
     }
 
     /** For a read that takes a whole graph out. */
     public Route announced() {
-        return new Route(endpoint, handler, right, true);
+        return with(ANNOUNCED);
+    }
+
+    /** For a setting that is in the body, and not in the path. */
+    public <Q> Route announced(Class<Q> request, Function<Q, String> details) {
+        if (request != endpoint.request()) {
+            throw new IllegalArgumentException("%s takes no %s".formatted(endpoint, request));
+        }
+        return with(new Audit.Announced(each -> details.apply(request.cast(each))));
     }
 
     public Route auditedByItself() {
-        return new Route(endpoint, handler, right, false);
+        return with(new Audit.ByItself());
+    }
+
+    public Route unaudited(String reason) {
+        return with(new Audit.None(reason));
+    }
+
+    /** For a write whose only effect is a commit. */
+    public Route onlyCommits() {
+        return unaudited("The history has the commit with its actor");
+    }
+
+    private Route with(Audit declared) {
+        return new Route(endpoint, handler, right, Optional.of(declared));
     }
 
     /** Whether it needs more than the right to read. Cypher needs that only for its commit. */

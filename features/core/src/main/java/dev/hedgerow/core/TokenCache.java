@@ -108,7 +108,12 @@ final class TokenCache {
             return new Row(
                     now.get(Key.of(SERVICE, key))
                             .filter(_ ->
-                                    List.of("access", "user", "policy", "policy-rules")
+                                    List.of(
+                                                    "access",
+                                                    "user",
+                                                    "policy",
+                                                    "policy-rules",
+                                                    "oidc-issuer")
                                             .contains(key.string(0)))
                             .map(Reader.Entry::value)
                             // caches must know that a tenant has no policy

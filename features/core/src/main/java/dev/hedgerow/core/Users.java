@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The rows of users, in the control cell. A name is unique among the users and tokens of a tenant,
@@ -54,6 +55,11 @@ public final class Users {
         public User signedIn(Instant now, List<String> named) {
             return new User(
                     id, name, issuer, named, created, Optional.of(now), isDisabled, notBefore);
+        }
+
+        /** After the removal of the provider, neither its groups nor its earlier JWTs count. */
+        public User withoutProvider(Instant now) {
+            return new User(id, name, issuer, List.of(), created, signedIn, isDisabled, now);
         }
 
         public User disabled(boolean is, Instant now) {
@@ -116,6 +122,24 @@ public final class Users {
     public static void delete(Transaction tx, String tenant, User user) {
         TokenCache.revoke(tx, key(tenant, user.name()));
         tx.delete(SERVICE.key("user-id", user.id()));
+    }
+
+    /** The row with the tenant whose users an issuer can sign in. */
+    public static Key ofIssuer(String issuer) {
+        return SERVICE.key("oidc-issuer", Digests.sha256(issuer));
+    }
+
+    public static void removeIssuer(Transaction tx, String issuer) {
+        TokenCache.revoke(tx, ofIssuer(issuer));
+    }
+
+    /** Whether a provider of the tenant could give the user another JWT. */
+    static boolean hasProvider(Function<Key, Optional<Tuple>> read, String tenant, User user) {
+        return !user.isDisabled()
+                && user.issuer()
+                        .flatMap(issuer -> read.apply(ofIssuer(issuer)))
+                        .filter(row -> row.string(0).equals(tenant))
+                        .isPresent();
     }
 
     static User decode(Tuple row) {

@@ -34,7 +34,8 @@ final class CellRoutes {
         return List.of(
                 Route.of(FleetEndpoints.LIST_CELLS, (call, _) -> list(call)),
                 Route.of(FleetEndpoints.CREATE_CELL, this::create)
-                        .needs(Privilege.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet")
+                        .announced(Cell.CreateCell.class, request -> request.name()),
                 Route.of(FleetEndpoints.REMOVE_CELL, this::remove)
                         .needs(Privilege.ADMINISTER, "change the fleet"),
                 Route.of(FleetEndpoints.CORDON_CELL, (call, request) -> cordon(call, request, true))
@@ -55,7 +56,14 @@ final class CellRoutes {
                 Route.of(FleetEndpoints.LIST_CELL_GRAPHS, this::graphs),
                 Route.of(FleetEndpoints.LIST_TIERS, (call, _) -> tiers(call)),
                 Route.of(FleetEndpoints.PUT_TIER, this::putTier)
-                        .needs(Privilege.ADMINISTER, "change the fleet"),
+                        .needs(Privilege.ADMINISTER, "change the fleet")
+                        .announced(
+                                PutTierRequest.class,
+                                request ->
+                                        request.body()
+                                                .tenants()
+                                                .map(names -> "for the tenants " + names)
+                                                .orElse("")),
                 Route.of(FleetEndpoints.SHOW_PLACEMENT, this::placement),
                 Route.of(FleetEndpoints.EXPLAIN_PLACEMENT, this::explain));
     }

@@ -2,6 +2,7 @@ package dev.hedgerow.placement;
 
 import dev.hedgerow.api.Cluster;
 import dev.hedgerow.api.Cluster.ChangeLeader;
+import dev.hedgerow.api.Cluster.ChangeRetention;
 import dev.hedgerow.api.ClusterEndpoints;
 import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
@@ -42,11 +43,13 @@ final class ClusterRoutes {
                                 ClusterEndpoints.CREATE_JOIN_TOKEN,
                                 (call, _) -> cluster.createToken(call.principal()))
                         .needs(Privilege.ADMINISTER, "let nodes join the cluster"),
-                Route.of(ClusterEndpoints.JOIN_CLUSTER, (call, _) -> join(call)),
+                Route.of(ClusterEndpoints.JOIN_CLUSTER, (call, _) -> join(call))
+                        .unaudited("It has no caller, and its join token has an entry"),
                 Route.of(ClusterEndpoints.CHANGE_LEADER, this::transfer)
                         .needs(Privilege.ADMINISTER, "change the leader"),
                 Route.of(ClusterEndpoints.CHANGE_RETENTION, this::setRetention)
-                        .needs(Privilege.ADMINISTER, "change the retention"),
+                        .needs(Privilege.ADMINISTER, "change the retention")
+                        .announced(ChangeRetention.class, request -> request.days() + " days"),
                 Route.of(
                                 ClusterEndpoints.UPGRADE_CLUSTER,
                                 (call, _) -> cluster.upgrade(call.principal()))

@@ -24,7 +24,10 @@ final class MoveRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(FleetEndpoints.MOVE_GRAPH, this::move)
-                        .needs(Privilege.ADMINISTER, "move a graph"),
+                        .needs(Privilege.ADMINISTER, "move a graph")
+                        .announced(
+                                Graph.Move.class,
+                                request -> "%s to %s".formatted(request.graph(), request.to())),
                 Route.of(FleetEndpoints.PLAN_MOVE, this::plan)
                         .needs(Privilege.ADMINISTER, "move a graph"));
     }

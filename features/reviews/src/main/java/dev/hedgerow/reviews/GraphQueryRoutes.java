@@ -71,17 +71,22 @@ final class GraphQueryRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.replying(StoredQueryEndpoints.RUN_GRAPH_QUERY, this::runStored)
-                        .admittingLimitedTokens(),
+                        .admittingLimitedTokens()
+                        .onlyCommits(),
                 Route.replying(StoredQueryEndpoints.RUN_GQ, this::runGq)
-                        .needs(Privilege.READ, "query"),
+                        .needs(Privilege.READ, "query")
+                        .onlyCommits(),
                 Route.of(StoredQueryEndpoints.LIST_GRAPH_QUERIES, this::list)
                         .admittingLimitedTokens(),
                 Route.of(StoredQueryEndpoints.SAVE_GRAPH_QUERY, this::put)
-                        .needs(Privilege.WRITE, "save a query"),
+                        .needs(Privilege.WRITE, "save a query")
+                        .onlyCommits(),
                 Route.of(StoredQueryEndpoints.DELETE_GRAPH_QUERY, this::delete)
-                        .needs(Privilege.WRITE, "delete a query"),
+                        .needs(Privilege.WRITE, "delete a query")
+                        .onlyCommits(),
                 Route.of(StoredQueryEndpoints.STORE_GQ, this::putFile)
-                        .needs(Privilege.WRITE, "save a query"),
+                        .needs(Privilege.WRITE, "save a query")
+                        .onlyCommits(),
                 Route.replying(StoredQueryEndpoints.COMPARE, this::compare));
     }
 

@@ -81,12 +81,17 @@ final class ImportRoutes {
     public List<Route> routes() {
         return List.of(
                 Route.of(ImportEndpoints.SEND_IMPORT_FILE, this::receive)
-                        .needs(Privilege.WRITE, ACTION),
+                        .needs(Privilege.WRITE, ACTION)
+                        .unaudited("Only temporary files change"),
                 Route.replying(ImportEndpoints.PROPOSE_IMPORT, this::propose)
-                        .needs(Privilege.WRITE, ACTION),
+                        .needs(Privilege.WRITE, ACTION)
+                        .unaudited("Only temporary files change"),
                 Route.replying(ImportEndpoints.LOAD_IMPORT, this::load)
-                        .needs(Privilege.WRITE, ACTION),
-                Route.of(ImportEndpoints.END_IMPORT, this::end).needs(Privilege.WRITE, ACTION));
+                        .needs(Privilege.WRITE, ACTION)
+                        .auditedByItself(),
+                Route.of(ImportEndpoints.END_IMPORT, this::end)
+                        .needs(Privilege.WRITE, ACTION)
+                        .unaudited("Only temporary files change"));
     }
 
     private static String id(String id) {

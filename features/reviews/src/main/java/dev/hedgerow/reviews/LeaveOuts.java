@@ -167,6 +167,14 @@ final class LeaveOuts {
                             tx, graph.id(), id, head, left, digest(principal, request));
                     ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
                     events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
+                    new ReviewAudit(core)
+                            .write(
+                                    tx,
+                                    principal,
+                                    "leave out rows",
+                                    graph,
+                                    id,
+                                    "%d of the rows of %s".formatted(plan.rows(), head));
                 };
         // under another name, so that the reviewer is no author and may still merge
         var revert =

@@ -31,9 +31,11 @@ final class LockRoutes {
         return List.of(
                 Route.of(ReleaseEndpoints.SHOW_LOCK, this::show),
                 Route.of(ReleaseEndpoints.ACQUIRE_LOCK, this::acquire)
-                        .needs(Privilege.RELEASE, "take the lock"),
+                        .needs(Privilege.RELEASE, "take the lock")
+                        .unaudited("A lock expires, and changes no right"),
                 Route.of(ReleaseEndpoints.RELEASE_LOCK, this::release)
-                        .needs(Privilege.RELEASE, "release the lock"));
+                        .needs(Privilege.RELEASE, "release the lock")
+                        .auditedByItself());
     }
 
     /** The token of a lock that the caller holds. */

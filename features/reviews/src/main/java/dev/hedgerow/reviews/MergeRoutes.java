@@ -39,29 +39,36 @@ import java.util.stream.Collectors;
 final class MergeRoutes {
     private final RowUseCases rows;
     private final MergeUseCases merges;
+    private final ReviewAudit audit;
 
-    MergeRoutes(RowUseCases rows, MergeUseCases merges) {
+    MergeRoutes(RowUseCases rows, MergeUseCases merges, ReviewAudit audit) {
+        this.audit = audit;
         this.rows = rows;
         this.merges = merges;
     }
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(MergeEndpoints.MERGE, this::merge).needs(Privilege.WRITE, "merge"),
+                Route.replying(MergeEndpoints.MERGE, this::merge)
+                        .needs(Privilege.WRITE, "merge")
+                        .auditedByItself(),
                 Route.of(MergeEndpoints.PREVIEW_MERGE, this::preview),
                 Route.of(MergeEndpoints.UNIFY_DUPLICATES, this::unify)
-                        .needs(Privilege.WRITE, "unify duplicates"),
+                        .needs(Privilege.WRITE, "unify duplicates")
+                        .onlyCommits(),
                 Route.replying(
                                 MergeEndpoints.REVERT,
                                 (call, request) -> pick(call, request, Source.REVERT))
-                        .needs(Privilege.WRITE, Source.REVERT.verb()),
+                        .needs(Privilege.WRITE, Source.REVERT.verb())
+                        .onlyCommits(),
                 Route.of(
                         MergeEndpoints.PREVIEW_REVERT,
                         (call, request) -> previewPick(call, request, Source.REVERT)),
                 Route.replying(
                                 MergeEndpoints.CHERRY_PICK,
                                 (call, request) -> pick(call, request, Source.CHERRY_PICK))
-                        .needs(Privilege.WRITE, Source.CHERRY_PICK.verb()),
+                        .needs(Privilege.WRITE, Source.CHERRY_PICK.verb())
+                        .onlyCommits(),
                 Route.of(
                         MergeEndpoints.PREVIEW_CHERRY_PICK,
                         (call, request) -> previewPick(call, request, Source.CHERRY_PICK)));
@@ -173,7 +180,15 @@ final class MergeRoutes {
                         heads(body.ifFrom(), body.ifHead()),
                         body.message().orElse(""),
                         call.key());
-        return Progress.written(call, progress -> merges.merge(principal, graph, merge, progress));
+        return Progress.written(
+                call,
+                progress ->
+                        audit.refusable(
+                                principal,
+                                source.verb(),
+                                graph,
+                                into,
+                                () -> merges.merge(principal, graph, merge, progress)));
     }
 
     private static Optional<MergeRequest.Resolution> policy(String word) {

@@ -1,12 +1,10 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -102,28 +100,6 @@ final class MergeRules {
                 Failure.PRECONDITION_FAILED,
                 "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command to use. In the API, send %s"
                         .formatted(review.id(), what, field));
-    }
-
-    /** The request with its entry in the audit log. */
-    static MergeRequest audited(
-            Core core,
-            Principal principal,
-            Graph graph,
-            MergeRequest request,
-            Review review,
-            Effect effect) {
-        String action = effect.failedChecks().isEmpty() ? "merge a review" : "override checks";
-        return request.inCommit(
-                request.inCommit()
-                        .andThen(tx ->
-                                core.audit()
-                                        .record(
-                                                tx,
-                                                principal,
-                                                action,
-                                                graph.entry().name(),
-                                                review.id(),
-                                                effect.from().toString())));
     }
 
     /** Passes if the caller has seen the head of the source, and may merge. */

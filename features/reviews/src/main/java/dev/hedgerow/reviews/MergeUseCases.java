@@ -4,7 +4,6 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
@@ -19,14 +18,12 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +35,6 @@ import java.util.function.Consumer;
 final class MergeUseCases {
     /** How often a merge of a review starts again after commits on its branches. */
     private static final int ATTEMPTS = 10;
-
-    private static final int SUFFIX_BYTES = 4;
 
     /** A condition that no branch satisfies. */
     private static final MergeRequest.Heads NEVER =
@@ -193,7 +188,8 @@ final class MergeUseCases {
                     open.findBranch(merge.from())
                             .filter(_ -> merge.source() == MergeRequest.Source.BRANCH)
                             .map(from -> open.head(from.name()));
-            MergeOutcome outcome = merge(principal, open, request, progress);
+            MergeRequest audited = new ReviewAudit(core).unreviewed(principal, open, request);
+            MergeOutcome outcome = merge(principal, open, audited, progress);
             head.ifPresent(each -> endBranch(open, request, each, outcome));
             return ConflictViews.written(open, request.into(), outcome);
         }
@@ -371,8 +367,8 @@ final class MergeUseCases {
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
             MergeRequest audited =
-                    MergeRules.audited(
-                            core, principal, graph, request.ifHeads(heads), review, effect);
+                    new ReviewAudit(core)
+                            .merging(principal, graph, request.ifHeads(heads), review, effect);
             MergeOutcome outcome = merge(principal, graph, audited, progress);
             endReview(principal, graph, review, outcome);
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
@@ -450,13 +446,7 @@ final class MergeUseCases {
                     "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
                             .formatted(id));
         }
-        // nobody can have prepared a branch of this name, and a repeated request finds its own
-        String secret = principal.own(key).orElseGet(new Ids(core.environment())::body);
-        String branch =
-                "undo/%s-%s"
-                        .formatted(
-                                id,
-                                HexFormat.of().formatHex(Digests.sha256(secret), 0, SUFFIX_BYTES));
+        String branch = UndoBranches.name(core, principal, open, id, key);
         createBranch(principal, graph, branch, merge);
         CommitTimestamp before = previous.id();
         String title = Review.title("Undo: " + review.title(), branch);

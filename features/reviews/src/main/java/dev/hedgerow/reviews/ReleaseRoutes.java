@@ -33,8 +33,11 @@ final class ReleaseRoutes {
         return List.of(
                 Route.of(ReleaseEndpoints.SHOW_RELEASE, this::show),
                 Route.of(ReleaseEndpoints.CHANGE_RELEASE, this::change)
-                        .needs(Privilege.RELEASE, "change a release"),
-                Route.of(ReleaseEndpoints.WARM, this::warm).needs(Privilege.WRITE, "warm"));
+                        .needs(Privilege.RELEASE, "change a release")
+                        .auditedByItself(),
+                Route.of(ReleaseEndpoints.WARM, this::warm)
+                        .needs(Privilege.WRITE, "warm")
+                        .unaudited("Only caches change"));
     }
 
     private Release show(Call call, ShowReleaseRequest request) {

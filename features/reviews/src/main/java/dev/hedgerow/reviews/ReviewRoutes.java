@@ -6,6 +6,7 @@ import dev.hedgerow.api.Review.DecideConflict;
 import dev.hedgerow.api.Review.MergeReview;
 import dev.hedgerow.api.Review.OpenReview;
 import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.ApproveReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.CloseReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
@@ -59,7 +60,8 @@ final class ReviewRoutes {
         return List.of(
                 Route.of(ReviewEndpoints.LIST_REVIEWS, this::list),
                 Route.of(ReviewEndpoints.OPEN_REVIEW, this::open)
-                        .needs(Privilege.WRITE, "ask for a merge"),
+                        .needs(Privilege.WRITE, "ask for a merge")
+                        .auditedByItself(),
                 Route.of(ReviewEndpoints.SHOW_REVIEW, this::get),
                 Route.of(
                         ReviewEndpoints.LIST_REVIEW_CHANGES,
@@ -76,28 +78,27 @@ final class ReviewRoutes {
                                                 request.review(),
                                                 request.body(),
                                                 call.key()))
-                        .needs(Privilege.APPROVE, "leave out rows"),
+                        .needs(Privilege.APPROVE, "leave out rows")
+                        .auditedByItself(),
                 Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
                 Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)
-                        .needs(Privilege.APPROVE, "decide about conflicts"),
+                        .needs(Privilege.APPROVE, "decide about conflicts")
+                        .auditedByItself(),
                 Route.of(ReviewEndpoints.RETURN_REVIEW, this::giveBack)
-                        .needs(Privilege.APPROVE, "return a review"),
-                Route.of(
-                                ReviewEndpoints.APPROVE_REVIEW,
-                                (call, request) ->
-                                        reviews.approve(
-                                                call.principal(),
-                                                request.graph(),
-                                                request.review(),
-                                                request.body(),
-                                                call.key()))
-                        .needs(Privilege.APPROVE, "approve a review"),
+                        .needs(Privilege.APPROVE, "return a review")
+                        .auditedByItself(),
+                Route.of(ReviewEndpoints.APPROVE_REVIEW, this::approve)
+                        .needs(Privilege.APPROVE, "approve a review")
+                        .auditedByItself(),
                 Route.replying(ReviewEndpoints.MERGE_REVIEW, this::merge)
-                        .needs(Privilege.APPROVE, "merge"),
+                        .needs(Privilege.APPROVE, "merge")
+                        .auditedByItself(),
                 Route.of(ReviewEndpoints.UNDO_REVIEW, this::undo)
-                        .needs(Privilege.WRITE, "undo a merge"),
+                        .needs(Privilege.WRITE, "undo a merge")
+                        .auditedByItself(),
                 Route.of(ReviewEndpoints.CLOSE_REVIEW, this::close)
-                        .needs(Privilege.READ, "close a review"));
+                        .needs(Privilege.READ, "close a review")
+                        .auditedByItself());
     }
 
     private Review.Reviews list(Call call, ListReviewsRequest request) {
@@ -175,6 +176,23 @@ final class ReviewRoutes {
                 call.key());
     }
 
+    private Review approve(Call call, ApproveReviewRequest request) {
+        String graph = request.graph();
+        return new ReviewAudit(core)
+                .refusable(
+                        call.principal(),
+                        ReviewAudit.APPROVE,
+                        graph,
+                        request.review(),
+                        () ->
+                                reviews.approve(
+                                        call.principal(),
+                                        graph,
+                                        request.review(),
+                                        request.body(),
+                                        call.key()));
+    }
+
     private Reply merge(Call call, MergeReviewRequest request) {
         MergeReview body = request.body();
         var wanted =
@@ -190,7 +208,19 @@ final class ReviewRoutes {
         return Progress.written(
                 call,
                 progress ->
-                        merges.merge(call.principal(), graph, request.review(), wanted, progress));
+                        new ReviewAudit(core)
+                                .refusable(
+                                        call.principal(),
+                                        ReviewAudit.MERGE,
+                                        graph,
+                                        request.review(),
+                                        () ->
+                                                merges.merge(
+                                                        call.principal(),
+                                                        graph,
+                                                        request.review(),
+                                                        wanted,
+                                                        progress)));
     }
 
     private Review undo(Call call, OfReview request) {

@@ -43,6 +43,7 @@ public final class ReviewUseCases {
     private final Events events;
     private final ReviewEffects effects;
     private final Approvals approvals;
+    private final ReviewAudit audit;
 
     ReviewUseCases(
             Core core,
@@ -52,6 +53,7 @@ public final class ReviewUseCases {
             Events events) {
         this.core = core;
         this.approvals = new Approvals(core);
+        this.audit = new ReviewAudit(core);
         this.authorizer = authorizer;
         this.once = once;
         this.events = events;
@@ -196,14 +198,7 @@ public final class ReviewUseCases {
                         act,
                         tx -> {
                             String id = ReviewStore.ask(tx, events, open, asked);
-                            core.audit()
-                                    .record(
-                                            tx,
-                                            principal,
-                                            "open a review",
-                                            open.entry().name(),
-                                            id,
-                                            asked.commit().toString());
+                            audit.write(tx, principal, "open a review", open, id, asked.commit());
                             return id;
                         })
                 .text();
@@ -451,6 +446,7 @@ public final class ReviewUseCases {
                         ReviewNotes.putApprovals(tx, open.id(), id, List.of());
                     }
                     ReviewStore.put(tx, events, open.id(), next);
+                    audit.changed(tx, principal, action.name(), open, id);
                     return id;
                 });
         return view(open, find(open, id), Optional.empty(), true);
@@ -475,7 +471,7 @@ public final class ReviewUseCases {
     /** Ends a review after the merge of its branches, unless it has ended otherwise. */
     void merged(Principal principal, Graph graph, String id, Optional<CommitTimestamp> commit) {
         var end = new End(principal.actor(), now(), commit, "");
-        var _ = core.store().transact(tx -> ReviewStore.merged(tx, events, graph, id, end));
+        var _ = core.store().transact(tx -> audit.ended(tx, principal, events, graph, id, end));
     }
 
     ReviewEffects effects() {

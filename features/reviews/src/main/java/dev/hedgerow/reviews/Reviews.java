@@ -51,7 +51,8 @@ public final class Reviews implements Feature {
         routes =
                 Feature.join(
                         Stream.of(
-                                new MergeRoutes(core.rows(), merges).routes(),
+                                new MergeRoutes(core.rows(), merges, new ReviewAudit(core))
+                                        .routes(),
                                 new ReviewRoutes(
                                                 core,
                                                 reviews,

@@ -90,6 +90,7 @@ final class RuleRoutes {
                                 call.key(),
                                 "rules %s %s".formatted(graph.id(), body),
                                 tx -> {
+                                    GraphRules before = read(tx, graph.id());
                                     body.merges()
                                             .orElse(Map.of())
                                             .forEach((branch, rule) ->
@@ -117,19 +118,7 @@ final class RuleRoutes {
                                                             name(label),
                                                             Optional.ofNullable(property)
                                                                     .map(RuleRoutes::name)));
-                                    core.audit()
-                                            .record(
-                                                    tx,
-                                                    principal,
-                                                    "change the rules",
-                                                    graph.entry().name(),
-                                                    String.join(
-                                                            ", ",
-                                                            body.merges()
-                                                                    .orElse(Map.of())
-                                                                    .keySet()),
-                                                    "");
-                                    requireFew(tx, graph);
+                                    audit(tx, principal, graph, before, requireFew(tx, graph));
                                     return "";
                                 });
         return show(call, new OfGraph(request.graph()));
@@ -199,12 +188,63 @@ final class RuleRoutes {
                 principal.actor());
     }
 
-    private static void requireFew(Reader tx, Graph graph) {
+    private static GraphRules requireFew(Reader tx, Graph graph) {
         GraphRules all = read(tx, graph.id());
         if (all.merges().size() + all.lifetimes().size() + all.captions().size() > ENTRIES_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "A graph has at most %,d rules: remove some".formatted(ENTRIES_MAX));
         }
+        return all;
+    }
+
+    /** Rules have no versions, so each one that changes gets an entry with all that it says. */
+    private void audit(
+            Transaction tx, Principal principal, Graph graph, GraphRules before, GraphRules after) {
+        Map<String, String> old = texts(before);
+        Map<String, String> changed = texts(after);
+        old.keySet().forEach(name -> changed.putIfAbsent(name, "removed"));
+        changed.entrySet().removeIf(each -> each.getValue().equals(old.get(each.getKey())));
+        (changed.isEmpty() ? Map.of("", "no change") : changed)
+                .forEach((name, text) ->
+                        core.audit()
+                                .record(
+                                        tx,
+                                        principal,
+                                        "change the rules",
+                                        graph.entry().name(),
+                                        name,
+                                        text));
+    }
+
+    private static Map<String, String> texts(GraphRules rules) {
+        var texts = new TreeMap<String, String>();
+        rules.merges()
+                .forEach((branch, rule) ->
+                        texts.put(
+                                "merges into " + branch,
+                                "rows %d, deletions %d; in an hour rows %d, deletions %d; %s"
+                                        .formatted(
+                                                rule.rows(),
+                                                rule.deletions().orElseThrow(),
+                                                rule.rowsPerHour().orElseThrow(),
+                                                rule.deletionsPerHour().orElseThrow(),
+                                                rule.labels()
+                                                        .map(labels -> "labels " + labels)
+                                                        .orElse("any label"))));
+        rules.lifetimes()
+                .forEach((prefix, lifetime) ->
+                        texts.put(
+                                "lifetime of " + prefix,
+                                "time to live %s, delete on merge %s"
+                                        .formatted(
+                                                lifetime.ttlSeconds()
+                                                        .map(seconds -> seconds + " s")
+                                                        .orElse("none"),
+                                                lifetime.deleteOnMerge().orElse(false))));
+        rules.captions()
+                .forEach((label, property) ->
+                        texts.put("caption of " + label, "the property " + property));
+        return texts;
     }
 }

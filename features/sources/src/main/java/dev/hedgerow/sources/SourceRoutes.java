@@ -36,9 +36,15 @@ final class SourceRoutes {
                         .needs(Privilege.ADMINISTER, "add a source"),
                 Route.of(SourceEndpoints.SHOW_SOURCE, this::show),
                 Route.of(SourceEndpoints.ADD_SOURCE, this::add)
-                        .needs(Privilege.ADMINISTER, "add a source"),
+                        .needs(Privilege.ADMINISTER, "add a source")
+                        .announced(
+                                AddSourceRequest.class,
+                                request ->
+                                        "allow protected "
+                                                + request.body().allowProtected().orElse(false)),
                 Route.of(SourceEndpoints.CHANGE_SOURCE, this::change)
-                        .needs(Privilege.WRITE, "change a source"),
+                        .needs(Privilege.WRITE, "change a source")
+                        .announced(ChangeSourceRequest.class, request -> request.body().action()),
                 Route.of(SourceEndpoints.REMOVE_SOURCE, this::remove)
                         .needs(Privilege.ADMINISTER, "remove a source"));
     }

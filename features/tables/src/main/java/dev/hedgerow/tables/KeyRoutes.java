@@ -24,7 +24,17 @@ final class KeyRoutes {
         return List.of(
                 Route.of(TableEndpoints.LIST_KEYS, this::list),
                 Route.of(TableEndpoints.CREATE_KEY, this::create)
-                        .needs(Privilege.ADMINISTER, "create access keys"),
+                        .needs(Privilege.ADMINISTER, "create access keys")
+                        .announced(
+                                CreateKey.class,
+                                request ->
+                                        "%s, to %s the tables %s"
+                                                .formatted(
+                                                        request.name(),
+                                                        request.actions()
+                                                                .orElse(List.of(TableActions.READ)),
+                                                        request.tables()
+                                                                .orElse(List.of(TableKey.ALL)))),
                 Route.of(TableEndpoints.REVOKE_KEY, this::revoke)
                         .needs(Privilege.ADMINISTER, "revoke access keys"));
     }

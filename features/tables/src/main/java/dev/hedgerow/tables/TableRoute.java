@@ -23,7 +23,8 @@ final class TableRoute {
     public List<Route> routes() {
         return List.of(
                 Route.replying(TableEndpoints.USE_TABLES, this::run)
-                        .needs(Privilege.READ, "use tables"));
+                        .needs(Privilege.READ, "use tables")
+                        .auditedByItself());
     }
 
     private Reply run(Call call, OfAction request) {

@@ -17,6 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The DynamoDB API for holders of an access token. Tables have no tenant, as DynamoDB has one
@@ -56,6 +59,9 @@ final class TableUseCases {
     public byte[] run(Principal principal, String operation, byte[] body, Optional<String> key) {
         checkRight(principal, operation);
         Privilege needed = TableActions.needed(operation);
+        if (needed == Privilege.ADMINISTER) {
+            authorizer.audit().announce(principal, "change a table", "", table(body), operation);
+        }
         if (needed == Privilege.READ || key.isEmpty()) {
             return answer(operation, body);
         }
@@ -95,6 +101,16 @@ final class TableUseCases {
      */
     public void checkRight(Principal principal, String operation) {
         authorizer.checkOperator(principal, TableActions.needed(operation), "use " + operation);
+    }
+
+    /** The table that a request names. The operation reports a malformed one. */
+    private static String table(byte[] body) {
+        try {
+            JsonNode request = JsonMapper.shared().readTree(body);
+            return request.path("TableName").asString(request.path("ResourceArn").asString(""));
+        } catch (JacksonException _) {
+            return "";
+        }
     }
 
     private void keep(Principal principal, Optional<String> key, String act, String answer) {

@@ -46,7 +46,7 @@ public record Branch(
      * The maximum number of branches of a graph, without main, or of its tags.
      *
      * @param graph of all actors together
-     * @param actor of one actor
+     * @param actor of one actor; a user with all tokens and agents is one
      */
     public record Quota(int graph, int actor) {
         /** No limit. */
@@ -61,11 +61,32 @@ public record Branch(
      * @param isPrivate whether it belongs to its creator among the tokens that share a branch
      *     prefix
      * @param approvals how many other people must approve a review of it
+     * @param admitsCreator whether its creator may commit despite the protection, until it has had
+     *     rows
      */
     public record Rules(
-            boolean isProtected, boolean allowsSelfMerge, boolean isPrivate, int approvals) {
+            boolean isProtected,
+            boolean allowsSelfMerge,
+            boolean isPrivate,
+            int approvals,
+            boolean admitsCreator) {
         /** Every writer may change the branch. */
-        public static final Rules NONE = new Rules(false, false, false, 0);
+        public static final Rules NONE = open(false);
+
+        /** Those of a branch without protection. */
+        public static Rules open(boolean isPrivate) {
+            return new Rules(false, false, isPrivate, 0, false);
+        }
+
+        /** The stricter of each setting, given the rules of a protected branch. */
+        public Rules atLeast(Rules least) {
+            return new Rules(
+                    true,
+                    least.allowsSelfMerge && (allowsSelfMerge || !isProtected),
+                    isPrivate,
+                    Math.max(approvals, least.approvals),
+                    false);
+        }
     }
 
     /** Arranges that {@link Graph#fillIndexes} runs on a branch, durably. */

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.Branch.Rules;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.archive.DumpPart;
 import dev.hedgerow.graph.archive.DumpWriter;
@@ -99,12 +100,12 @@ public final class Graphs {
      */
     public Graph create(CreateGraph request) {
         Schema schema = schema(request);
-        return open(store.<GraphId>transact(tx -> create(tx, request, schema)));
+        return open(store.<GraphId>transact(tx -> create(tx, request, schema, Rules.NONE)));
     }
 
     /** {@link #create(CreateGraph)} in the caller's transaction. */
-    public GraphId create(Transaction tx, CreateGraph request) {
-        return create(tx, request, schema(request));
+    public GraphId create(Transaction tx, CreateGraph request, Rules main) {
+        return create(tx, request, schema(request), main);
     }
 
     private static Schema schema(CreateGraph request) {
@@ -113,14 +114,11 @@ public final class Graphs {
         return Schemas.parse(request.source(), request.schema());
     }
 
-    private GraphId create(Transaction tx, CreateGraph request, Schema schema) {
+    private GraphId create(Transaction tx, CreateGraph request, Schema schema, Rules main) {
         GraphId id = ids.graph();
         register(tx, id, request.tenant(), request.name(), request.actor(), Optional.empty());
-        Branches.createMain(
-                tx,
-                id,
-                schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema,
-                request.actor());
+        Schema first = schema.isOpen() ? schema.seeded(ids.body() + ids.body()) : schema;
+        Branches.createMain(tx, id, first, request.actor(), main);
         var head =
                 new CommitCodec.Head(
                         request.actor(), "create graph", Optional.empty(), schema.version());
@@ -225,9 +223,9 @@ public final class Graphs {
 
     /** Makes staged rows a graph of the catalog; fails like {@link #requireFree}. */
     public GraphId publish(
-            Transaction tx, Staged staged, String tenant, String name, String actor) {
+            Transaction tx, Staged staged, String tenant, String name, String actor, Rules main) {
         StagedGraph graph = staged.rows;
-        register(tx, graph.id(), tenant, name, actor, graph.publish(tx, actor));
+        register(tx, graph.id(), tenant, name, actor, graph.publish(tx, actor, main));
         return graph.id();
     }
 

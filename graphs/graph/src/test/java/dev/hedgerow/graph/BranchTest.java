@@ -186,12 +186,12 @@ class BranchTest {
             var create = new CreateGraph("default", "second", TestGraph.PEOPLE, "p.pg", "ann");
             assertThatThrownBy(() ->
                             test.store.transact(tx -> {
-                                test.graphs.create(tx, create);
+                                test.graphs.create(tx, create, Branch.Rules.NONE);
                                 throw new IllegalStateException("no");
                             }))
                     .hasMessage("no");
             assertThat(test.graphs.find("default", "second")).isEmpty();
-            var id = test.store.transact(tx -> test.graphs.create(tx, create));
+            var id = test.store.transact(tx -> test.graphs.create(tx, create, Branch.Rules.NONE));
             assertThat(test.graphs.open(id).entry().name()).isEqualTo("second");
         }
     }

@@ -248,8 +248,8 @@ public final class TestGraph implements AutoCloseable {
     private Graph publish(String name, Graphs.Staged staged) {
         try (staged) {
             return graphs.open(
-                    store.<GraphId>transact(
-                            tx -> graphs.publish(tx, staged, "default", name, "ann")));
+                    store.<GraphId>transact(tx ->
+                            graphs.publish(tx, staged, "default", name, "ann", Branch.Rules.NONE)));
         }
     }
 

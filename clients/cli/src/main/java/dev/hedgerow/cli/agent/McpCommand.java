@@ -54,7 +54,10 @@ public final class McpCommand {
                 "Agents start this command themselves. For Claude Code:",
                 "  claude mcp add hedgerow -- hedgerow mcp",
                 "",
-                "Give each agent its own token, which writes only to its branches:",
+                "After 'hedgerow login' it acts as your agent: it reads what you read, writes only below",
+                "agent/USER/, and neither merges into other branches nor approves.",
+                "",
+                "Otherwise give each agent its own token, which writes only to its branches:",
                 "  hedgerow token create agent --right write --branches agent/",
                 "  HEDGEROW_TOKEN=hg_… hedgerow mcp",
                 "",
@@ -66,7 +69,7 @@ public final class McpCommand {
                             names = "--as",
                             paramLabel = "NAME",
                             description =
-                                    "With --open: write under this name, without the right to administer")
+                                    "With --open or a login: write under this name, without the right to administer")
                     Optional<String> name,
             @Option(
                             names = "--branches",
@@ -84,15 +87,27 @@ public final class McpCommand {
         if (name.isEmpty() && branches.isPresent()) {
             throw HedgerowException.of(Failure.INVALID_REQUEST, "--branches needs --as NAME");
         }
+        if (session.isSignedIn() && settings == null) {
+            return relayForUser(new AgentTokens(session, name.orElse("mcp"), branches));
+        }
         Optional<ManagedNode> node = session.managed(settings == null ? Map.of() : settings);
         if (node.isEmpty() && (name.isPresent() || settings != null)) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "--as and --set need --open. For a server, make a token with 'hedgerow token create'");
+                    "--set needs --open, and --as that or a login. For a server, make a token with 'hedgerow token create'");
         }
         return name.isEmpty()
                 ? relay(session.node().mcp())
                 : relayAs(node.orElseThrow(), name.get(), branches);
+    }
+
+    private int relayForUser(AgentTokens tokens) throws IOException {
+        Runtime.getRuntime().addShutdownHook(new Thread(tokens::revoke));
+        try {
+            return relay(session.node(tokens::current).mcp());
+        } finally {
+            tokens.revoke();
+        }
     }
 
     private int relayAs(ManagedNode node, String name, Optional<String> branches)
@@ -175,9 +190,9 @@ public final class McpCommand {
             node.send(message).ifPresent(this::write);
         } catch (JacksonException _) {
             write(error(id, PARSE_ERROR, "The line is not a JSON object"));
-        } catch (ClientException e) {
+        } catch (ClientException | HedgerowException e) {
             if (id != null) {
-                write(error(id, INTERNAL_ERROR, String.valueOf(e.getMessage())));
+                write(error(id, INTERNAL_ERROR, String.valueOf(session.explained(e).getMessage())));
             }
         }
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,16 @@ public final class Session {
                                 SavedLogin.token(
                                         SavedLogin.file(this), url, world.clock().instant())))
                 .orElse(client);
+    }
+
+    /** Whether {@link #node} acts as the person of {@code hedgerow login}. */
+    public boolean isSignedIn() {
+        return options.open.isEmpty() && login().isPresent();
+    }
+
+    /** A further client for the same node, which asks for its token at each request. */
+    public HedgerowClient node(Supplier<String> tokens) {
+        return HedgerowClient.connect(address(), world, RETRY_TIMEOUT).withTokens(tokens);
     }
 
     /** A node cannot tell an ended session from an unknown token, but this command can. */

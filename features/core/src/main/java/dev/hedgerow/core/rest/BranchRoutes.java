@@ -48,20 +48,24 @@ final class BranchRoutes {
         return List.of(
                 Route.of(BranchEndpoints.LIST_BRANCHES, this::list),
                 Route.of(BranchEndpoints.CREATE_BRANCH, this::create)
-                        .needs(Privilege.WRITE, "create a branch"),
+                        .needs(Privilege.WRITE, "create a branch")
+                        .unaudited("It names its creator, and its deletion has an entry"),
                 Route.of(BranchEndpoints.CHANGE_BRANCH, this::change)
                         .needs(Privilege.ADMINISTER, "protect a branch")
                         .auditedByItself(),
                 Route.of(BranchEndpoints.DELETE_BRANCH, this::delete)
-                        .needs(Privilege.WRITE, "delete a branch"),
+                        .needs(Privilege.WRITE, "delete a branch")
+                        .auditedByItself(),
                 Route.of(BranchEndpoints.LIST_TAGS, this::tags),
                 Route.of(BranchEndpoints.CREATE_TAG, this::createTag)
-                        .needs(Privilege.WRITE, "create a tag"),
+                        .needs(Privilege.WRITE, "create a tag")
+                        .unaudited("It names its creator, and its deletion has an entry"),
                 Route.of(BranchEndpoints.DELETE_TAG, this::deleteTag)
                         .needs(Privilege.ADMINISTER, "delete a tag"),
                 Route.of(BranchEndpoints.LIST_COMMITS, this::commits),
                 Route.replying(BranchEndpoints.REVERT_TO, this::revertTo)
-                        .needs(Privilege.READ, "revert"));
+                        .needs(Privilege.READ, "revert")
+                        .onlyCommits());
     }
 
     /** The name of the graph. The request can have its id. */

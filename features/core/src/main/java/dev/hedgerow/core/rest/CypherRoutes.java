@@ -49,12 +49,15 @@ final class CypherRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(QueryEndpoints.QUERY, this::query).needs(Privilege.READ, "query"),
+                Route.replying(QueryEndpoints.QUERY, this::query)
+                        .needs(Privilege.READ, "query")
+                        .unaudited("It commits, and its commands have the entries of their routes"),
                 Route.of(QueryEndpoints.CHECK_QUERY, this::check),
                 Route.of(QueryEndpoints.LIST_QUERIES, (call, _) -> running(call)),
                 Route.of(QueryEndpoints.SLOW_QUERIES, this::slow),
                 Route.of(QueryEndpoints.CANCEL_QUERY, this::cancel)
-                        .needs(Privilege.READ, "cancel a query"));
+                        .needs(Privilege.READ, "cancel a query")
+                        .unaudited("Nothing stored changes"));
     }
 
     private QueryResult.Check check(Call call, CheckQueryRequest request) {

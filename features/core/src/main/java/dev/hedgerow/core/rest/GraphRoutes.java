@@ -50,15 +50,18 @@ public final class GraphRoutes {
         return List.of(
                 Route.of(GraphEndpoints.LIST_GRAPHS, this::list),
                 Route.of(GraphEndpoints.CREATE_GRAPH, this::create)
-                        .needs(Privilege.CREATE, "create a graph"),
+                        .needs(Privilege.CREATE, "create a graph")
+                        .auditedByItself(),
                 Route.of(GraphEndpoints.SHOW_GRAPH, this::show),
                 Route.of(GraphEndpoints.DELETE_GRAPH, this::delete)
                         .needs(Privilege.ADMINISTER, "delete a graph")
                         .auditedByItself(),
                 Route.of(GraphEndpoints.RENAME_GRAPH, this::rename)
-                        .needs(Privilege.WRITE, "rename a graph"),
+                        .needs(Privilege.WRITE, "rename a graph")
+                        .auditedByItself(),
                 Route.replying(GraphEndpoints.FORK_GRAPH, this::fork)
-                        .needs(Privilege.CREATE, "fork a graph"),
+                        .needs(Privilege.CREATE, "fork a graph")
+                        .auditedByItself(),
                 Route.replying(GraphEndpoints.DUMP_GRAPH, this::dump),
                 Route.of(GraphEndpoints.LOAD_DUMP, this::loadDump)
                         .needs(Privilege.ADMINISTER, "load a dump"));

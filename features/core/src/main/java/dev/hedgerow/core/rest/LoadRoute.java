@@ -39,7 +39,9 @@ final class LoadRoute {
 
     public List<Route> routes() {
         return List.of(
-                Route.replying(RowEndpoints.LOAD, this::load).needs(Privilege.WRITE, "load rows"));
+                Route.replying(RowEndpoints.LOAD, this::load)
+                        .needs(Privilege.WRITE, "load rows")
+                        .onlyCommits());
     }
 
     /** The files and options of a load. */

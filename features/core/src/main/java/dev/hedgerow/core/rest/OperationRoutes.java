@@ -57,9 +57,11 @@ final class OperationRoutes {
                 Route.of(OperationEndpoints.LIST_OPERATIONS, this::list),
                 Route.of(OperationEndpoints.SHOW_OPERATION, this::show),
                 Route.of(OperationEndpoints.CANCEL_OPERATION, this::cancel)
-                        .needs(Privilege.READ, "cancel an operation"),
+                        .needs(Privilege.READ, "cancel an operation")
+                        .unaudited("The operation names who has cancelled it"),
                 Route.of(OperationEndpoints.RETRY_OPERATION, this::retry)
-                        .needs(Privilege.READ, "retry an operation"),
+                        .needs(Privilege.READ, "retry an operation")
+                        .auditedByItself(),
                 Route.replying(OperationEndpoints.WATCH_OPERATION, this::events),
                 Route.replying(OperationEndpoints.WATCH_ALL, this::all));
     }

@@ -48,7 +48,9 @@ public final class RowRoutes {
 
     public List<Route> routes() {
         return List.of(
-                Route.of(RowEndpoints.MUTATE, this::mutate).needs(Privilege.WRITE, "write rows"),
+                Route.of(RowEndpoints.MUTATE, this::mutate)
+                        .needs(Privilege.WRITE, "write rows")
+                        .onlyCommits(),
                 Route.of(RowEndpoints.SHOW_NODE, this::node),
                 Route.of(RowEndpoints.NODE_HISTORY, this::history),
                 Route.of(RowEndpoints.DIFF, this::diff),

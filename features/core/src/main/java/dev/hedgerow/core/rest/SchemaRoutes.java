@@ -42,10 +42,12 @@ final class SchemaRoutes {
                 Route.replying(SchemaEndpoints.SHOW_SCHEMA, this::show),
                 Route.of(SchemaEndpoints.PLAN_SCHEMA, this::plan),
                 Route.replying(SchemaEndpoints.APPLY_SCHEMA, this::apply)
-                        .needs(Privilege.SCHEMA, "change the schema"),
+                        .needs(Privilege.SCHEMA, "change the schema")
+                        .onlyCommits(),
                 Route.of(SchemaEndpoints.PLAN_SCHEMAS, this::planGraphs),
                 Route.of(SchemaEndpoints.APPLY_SCHEMAS, this::applyToGraphs)
-                        .needs(Privilege.SCHEMA, "change the schema"));
+                        .needs(Privilege.SCHEMA, "change the schema")
+                        .auditedByItself());
     }
 
     private Reply show(Call call, ShowSchemaRequest request) {

@@ -40,7 +40,14 @@ final class StorageRoutes {
         return List.of(
                 Route.of(StorageEndpoints.SHOW_GRAPH_STORAGE, this::show),
                 Route.of(StorageEndpoints.RETAIN_GRAPH, this::retain)
-                        .needs(Privilege.ADMINISTER, "change a retention"),
+                        .needs(Privilege.ADMINISTER, "change a retention")
+                        .announced(
+                                RetainGraphRequest.class,
+                                request ->
+                                        request.body()
+                                                .days()
+                                                .map(days -> days + " days")
+                                                .orElse("the whole history")),
                 Route.of(StorageEndpoints.COMPACT_GRAPH, this::compact)
                         .needs(Privilege.ADMINISTER, "compact a graph"),
                 Route.of(StorageEndpoints.ERASE_NODE, this::erase)

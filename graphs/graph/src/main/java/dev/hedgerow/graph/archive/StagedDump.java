@@ -50,6 +50,7 @@ public final class StagedDump extends StagedGraph {
     /** The codecs of each type in its versions, the newest first. */
     private final Map<Integer, List<RowMapper>> types = new HashMap<>();
 
+    private @Nullable BranchRecord main;
     private @Nullable Key lastKey;
     private CommitTimestamp lastCommit = CommitTimestamp.MAX;
     private @Nullable CommitTimestamp created;
@@ -211,6 +212,8 @@ public final class StagedDump extends StagedGraph {
                 branch.ancestors().forEach(each -> past(each.upTo()));
                 if (kind.equals("b") && branch.name().equals(Branch.MAIN)) {
                     created = past(branch.created());
+                    // the newest version comes first
+                    main = main == null ? branch : main;
                 }
             }
             default -> {}
@@ -256,9 +259,14 @@ public final class StagedDump extends StagedGraph {
     }
 
     @Override
-    public Optional<CommitTimestamp> publish(Transaction tx, String actor) {
+    public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
         Objects.requireNonNull(scope).adopt(tx, protections);
         tx.publish(load);
+        if (rules.isProtected() && main != null) {
+            tx.put(
+                    GraphKeys.branch(id(), Branch.MAIN),
+                    main.withRules(main.rules().atLeast(rules)).value(false));
+        }
         return Optional.ofNullable(created);
     }
 }

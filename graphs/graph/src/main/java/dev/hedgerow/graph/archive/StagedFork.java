@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.archive;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.MergeRequest;
@@ -116,8 +117,8 @@ public final class StagedFork extends StagedGraph {
     }
 
     @Override
-    public Optional<CommitTimestamp> publish(Transaction tx, String actor) {
-        Branches.createMain(tx, context.id(), rows.schema(), actor);
+    public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
+        Branches.createMain(tx, context.id(), rows.schema(), actor, rules);
         tx.publish(load);
         var inserted = new TreeMap<String, Counts.OfType>();
         counts.forEach((type, count) -> {

@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.archive;
 
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -39,9 +40,11 @@ public abstract class StagedGraph implements AutoCloseable {
     /**
      * Writes everything but the catalog entry.
      *
+     * @param rules of main, unless the rows have stricter ones
      * @return the first commit of main; empty if it is that of the transaction
      */
-    public abstract Optional<CommitTimestamp> publish(Transaction tx, String actor);
+    public abstract Optional<CommitTimestamp> publish(
+            Transaction tx, String actor, Branch.Rules rules);
 
     @Override
     public final void close() {

@@ -14,6 +14,7 @@ import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.graph.storage.SchemaVersions;
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
@@ -46,7 +47,8 @@ public final class Branches {
      * Writes the scope, the first schema and the branch main of a new graph. The caller writes its
      * first commit.
      */
-    public static void createMain(Transaction tx, GraphId graph, Schema schema, String actor) {
+    public static void createMain(
+            Transaction tx, GraphId graph, Schema schema, String actor, Branch.Rules rules) {
         Store.Scope.create(tx, GraphKeys.all(graph));
         SchemaVersions.write(tx, graph, schema);
         var main =
@@ -57,7 +59,7 @@ public final class Branches {
                         actor,
                         CommitTimestamp.ZERO,
                         List.of(),
-                        Branch.Rules.NONE);
+                        rules);
         tx.putVersionstamped(
                 GraphKeys.GRAPH, GraphKeys.branchTuple(graph, Branch.MAIN), main.value(true));
         var space = new BranchKeys(graph, BranchRecord.MAIN);
@@ -73,7 +75,7 @@ public final class Branches {
                         .transact(
                                 options,
                                 tx -> {
-                                    check(tx, request.actor(), quota);
+                                    check(tx, Actors.person(request.actor()), quota);
                                     return create(tx, request);
                                 });
         return switch (outcome) {
@@ -97,7 +99,7 @@ public final class Branches {
             BranchRecord branch = decode(entry);
             if (branch.number() != BranchRecord.MAIN) {
                 all++;
-                byActor.merge(branch.actor(), 1, Integer::sum);
+                byActor.merge(Actors.person(branch.actor()), 1, Integer::sum);
             }
         }
         tx.put(census, Tuple.of(next, all, Collections.max(byActor.values())));
@@ -111,7 +113,7 @@ public final class Branches {
         if (own >= quota.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
-                    "%s has created %d branches of the graph, which is the limit: delete some first"
+                    "%s has created %d branches of the graph, which is the limit (token-branches): delete some first"
                             .formatted(actor, own));
         }
     }
@@ -260,7 +262,8 @@ public final class Branches {
     public void protect(
             Transaction tx, String name, boolean protect, boolean selfMerge, int approvals) {
         BranchRecord branch = BranchRecord.read(tx, graphContext.id(), name);
-        var rules = new Branch.Rules(protect, selfMerge, branch.rules().isPrivate(), approvals);
+        var rules =
+                new Branch.Rules(protect, selfMerge, branch.rules().isPrivate(), approvals, false);
         tx.put(GraphKeys.branch(graphContext.id(), name), branch.withRules(rules).value(false));
     }
 

@@ -9,6 +9,7 @@ import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.write.CommitRequest;
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Key;
@@ -36,7 +37,7 @@ public final class Tags {
         CommitRequest.limitMessage(message);
         BranchRecord fork = new Branches(context).fork(tx, request);
         if (count(tx, GraphKeys.tagCount(context.id()), 1) > quota.graph()
-                || count(tx, GraphKeys.tagCount(context.id(), request.actor()), 1)
+                || count(tx, GraphKeys.tagCount(context.id(), Actors.person(request.actor())), 1)
                         > quota.actor()) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
@@ -87,7 +88,7 @@ public final class Tags {
         Tag tag = decode(row);
         tx.delete(row.key());
         var _ = count(tx, GraphKeys.tagCount(context.id()), -1);
-        var _ = count(tx, GraphKeys.tagCount(context.id(), tag.actor()), -1);
+        var _ = count(tx, GraphKeys.tagCount(context.id(), Actors.person(tag.actor())), -1);
         BranchRetention.release(tx, context.id(), BranchRecord.ofTag(row));
         return tag;
     }

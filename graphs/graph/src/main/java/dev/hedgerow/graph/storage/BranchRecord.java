@@ -144,6 +144,9 @@ public record BranchRecord(
                         rules.allowsSelfMerge(),
                         rules.isPrivate(),
                         pendingVersion);
+        if (rules.admitsCreator()) {
+            return row.with(hasSource, rules.approvals(), true);
+        }
         return rules.approvals() > 0
                 ? row.with(hasSource, rules.approvals())
                 : hasSource ? row.with(true) : row;
@@ -168,7 +171,8 @@ public record BranchRecord(
                         value.bool(5),
                         value.bool(6),
                         value.bool(7),
-                        isBranch && value.size() > 10 ? Math.toIntExact(value.number(10)) : 0),
+                        isBranch && value.size() > 10 ? Math.toIntExact(value.number(10)) : 0,
+                        isBranch && value.size() > 11 && value.bool(11)),
                 Math.toIntExact(value.number(8)),
                 isBranch && value.bool(9));
     }

@@ -288,12 +288,13 @@ public enum NodeOption {
             "token-graphs",
             "10000",
             "1 to 50000",
-            "The maximum number of existing graphs that one token has created."),
+            "The maximum number of existing graphs that one token, or one user with all tokens, has created."),
     TOKEN_BRANCHES(
             "token-branches",
-            "1000",
+            "250",
             "1 to 50000",
-            "The maximum number of existing branches of a graph that one token has created."),
+            "The maximum number of existing branches of a graph that one token, or one user with all tokens and agents, "
+                    + "has created. Keep it below `tenant-branches`, so that no caller can fill a graph."),
     TOKEN_REQUESTS(
             "token-requests",
             "256",

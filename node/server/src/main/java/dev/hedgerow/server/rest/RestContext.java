@@ -86,14 +86,17 @@ public final class RestContext {
         var undeclared = new ArrayList<Endpoint<?, ?>>();
         var routes = new HashMap<Endpoint<?, ?>, BoundRoute>();
         for (Route route : all) {
-            if (route.endpoint().needsToken() && route.right().isEmpty()) {
+            if ((route.endpoint().needsToken() && route.right().isEmpty())
+                    || route.audit().isEmpty()) {
                 undeclared.add(route.endpoint());
             }
             BoundRoute other = routes.put(route.endpoint(), new BoundRoute(route));
             assert other == null : route.endpoint() + " has two routes";
         }
         if (!undeclared.isEmpty()) {
-            throw new IllegalArgumentException("These routes declare no privilege: " + undeclared);
+            throw new IllegalArgumentException(
+                    "These routes declare no privilege, or nothing about the audit log: "
+                            + undeclared);
         }
         assert routes.keySet().equals(Set.copyOf(endpoints())) : "an endpoint has no route";
         sessions.open(id);
@@ -145,7 +148,7 @@ public final class RestContext {
             // the body can have been held back
             var _ = routed.reauthenticate();
         }
-        if (route.isAnnounced()) {
+        if (route.audit().orElseThrow() instanceof Route.Audit.Announced(var details)) {
             Principal caller = routed.principal();
             core().audit()
                     .announce(
@@ -154,7 +157,8 @@ public final class RestContext {
                             endpoint.path().contains("{graph}")
                                     ? name(caller, call.parameter("graph"))
                                     : "",
-                            call.toString());
+                            call.toString(),
+                            details.apply(request));
         }
         return route.handler().apply(routed, request);
     }
@@ -206,15 +210,17 @@ public final class RestContext {
      * Checks the bearer token of a call to MCP, and counts the call. A browser's session is not
      * enough.
      *
-     * @throws HedgerowException UNAUTHENTICATED, also for a JWT that was issued for another
-     *     audience
+     * @throws HedgerowException UNAUTHENTICATED, also for the session or JWT of a person
      */
     public Principal authenticate(HttpCall call) {
         String secret = required(call.token());
         Principal principal = core().accessTokens().anyCaller(secret, address(call));
-        if (AccessTokens.isJwt(secret) && principal.kind() != Principal.Kind.AGENT) {
+        if (principal.kind() == Principal.Kind.PERSON) {
             throw HedgerowException.of(
-                    Failure.UNAUTHENTICATED, "This JWT does not have the audience of MCP");
+                    Failure.UNAUTHENTICATED,
+                    AccessTokens.isJwt(secret)
+                            ? "This JWT does not have the audience of MCP"
+                            : "An agent cannot use the session of a person: run 'hedgerow mcp', or give it a token from 'hedgerow token create'");
         }
         charge(call, principal);
         return principal;

@@ -131,12 +131,37 @@ public final class BrowserSessions {
 
     private Reply signIn(HttpCall call) {
         call.allowQueryParameters().chargeTo(slowCalls, call.peer().orElse(""));
+        refuseOtherPages(call);
         var body = call.body(dev.hedgerow.api.SignIn.Credentials.class);
         AccessTokens.Session session = withPassword(call, body.user(), body.password());
         return Reply.json(
                 201,
                 new dev.hedgerow.api.SignIn.SessionToken(
                         session.secret(), ResponseFormats.time(session.expires())));
+    }
+
+    /**
+     * Another page could make its visitors guess passwords, or use up their attempts. Browsers send
+     * {@code Sec-Fetch-Site} only to https and localhost, so elsewhere {@code Origin} decides, as
+     * in Go's {@code http.CrossOriginProtection}. Programs send neither.
+     */
+    private static void refuseOtherPages(HttpCall call) {
+        boolean isOwn =
+                call.header(ORIGIN)
+                        .map(SAME::equals)
+                        .or(() ->
+                                call.header("origin")
+                                        .map(page -> host(page).equals(host(call.origin()))))
+                        .orElse(true);
+        if (!isOwn) {
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN, "Only the console itself can sign a browser in");
+        }
+    }
+
+    /** Without the scheme, which a proxy with TLS changes. */
+    private static String host(String origin) {
+        return origin.replaceFirst("^https?://", "");
     }
 
     private AccessTokens.Session withPassword(HttpCall call, String user, String password) {
@@ -184,10 +209,7 @@ public final class BrowserSessions {
 
     private Reply begin(HttpCall call) {
         call.allowQueryParameters().chargeTo(calls, call.peer().orElse(""));
-        if (call.header(ORIGIN).filter(site -> !site.equals(SAME)).isPresent()) {
-            throw HedgerowException.of(
-                    Failure.FORBIDDEN, "Only the console itself can sign a browser in");
-        }
+        refuseOtherPages(call);
         SignIn body = call.body(SignIn.class);
         if (Stream.of(body.code(), body.token(), body.user()).filter(Optional::isPresent).count()
                         != 1

@@ -833,7 +833,7 @@ paths:
     post:
       tags: [Review]
       operationId: undoReview
-      description: "Opens a review that undoes a merge. Its branch `undo/REVIEW-SUFFIX` starts at the merge and has the rows before it. Later commits stay; where they changed the same values, the new review has conflicts."
+      description: "Opens a review that undoes a merge. Its branch `undo/REVIEW-SUFFIX`, after the prefix of the branches that the caller may write, starts at the merge and has the rows before it. Later commits stay; where they changed the same values, the new review has conflicts."
       parameters:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
@@ -1871,7 +1871,7 @@ paths:
     put:
       tags: [User]
       operationId: setOidc
-      description: "Sets the identity provider of a tenant, whose host must be in `oidc-hosts`. This is for the operator."
+      description: "Sets the identity provider of a tenant, whose host must be in `oidc-hosts`. Another issuer ends the sessions and tokens of the users of the old one. This is for the operator."
       parameters:
         - {name: tenant, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -1882,7 +1882,7 @@ paths:
     delete:
       tags: [User]
       operationId: deleteOidc
-      description: "Removes the identity provider of a tenant. Sessions last until they expire. This is for the operator."
+      description: "Removes the identity provider of a tenant, and ends the sessions and tokens of its users. This is for the operator."
       parameters:
         - {name: tenant, in: path, required: true, schema: {type: string}}
         - {$ref: "#/components/parameters/idempotencyKey"}
@@ -2233,14 +2233,14 @@ components:
         time: {type: string, format: date-time}
         cell: {type: string}
         user: {type: string, description: "The name, or the id after the deletion of the user"}
-        client: {type: string, description: "The name of the token or agent"}
+        client: {type: string, description: "The name of the token or agent, or of the rule or work of the node that has acted"}
         token: {type: string, description: "Its id, or that of the session"}
         address: {type: string, description: "Of the client"}
         action: {type: string}
         graph: {type: string, description: "Its name at that time"}
         object: {type: string}
         outcome: {type: string, enum: [done, requested, refused], description: "`requested` was written before an action that can have failed"}
-        result: {type: string, description: "The id of a commit or operation, or a setting"}
+        result: {type: string, description: "The id of a commit or operation, a setting, or the code of a refusal"}
         count: {type: integer, description: "Of sign-ins, refusals or checks of the right to read, in the minute before `time`; else 1"}
     AuditPage:
       description: "Entries of all cells. A page can be empty although more follow."

@@ -147,7 +147,7 @@ final class AuditSimulationTest implements Scenario {
                     clients.forEach(each -> each.check(entries));
                     var untold = new ArrayList<>(server.auditedByThemselves());
                     Step.story(true).forEach(step -> untold.remove(step.endpoint()));
-                    // these need a provider or several hashes; SignInTest has their entries
+                    // these need a provider or several hashes; AuditTest has their entries
                     assertThat(untold)
                             .containsExactlyInAnyOrder(
                                     UserEndpoints.SET_OIDC,

@@ -129,8 +129,7 @@ final class SimulatedServer {
     List<Endpoint<?, ?>> auditedByThemselves() {
         return routes.stream()
                 .filter(each ->
-                        !each.isAnnounced()
-                                && each.endpoint().effect() != Endpoint.Effect.READ
+                        each.audit().equals(Optional.of(new Route.Audit.ByItself()))
                                 && each.right()
                                         .filter(right -> right.level() == Privilege.ADMINISTER)
                                         .isPresent())

@@ -87,7 +87,8 @@ record Step(Endpoint<?, ?> endpoint, String request, List<String> actions) {
             List.of(
                     of(
                             CREATE_GRAPH,
-                            "{'name': 'g#', 'schema': 'node P { k: String @key  v: String }'}"),
+                            "{'name': 'g#', 'schema': 'node P { k: String @key  v: String }'}",
+                            "create a graph"),
                     of(
                             CHANGE_RULES,
                             "{'graph': 'g#', 'body': {'captions': {'P': 'v'}}}",

@@ -1,0 +1,126 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Events;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.reviews.MergeUseCases.Effect;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.store.Transaction;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The entries of reviews and merges in the audit log. */
+record ReviewAudit(Core core) {
+    static final String APPROVE = "approve a review";
+    static final String MERGE = "merge a review";
+
+    /** What the rules of reviews answer. Conflicts and invalid rows are no matter of rights. */
+    private static final Set<Failure> REFUSALS =
+            Set.of(Failure.FORBIDDEN, Failure.PRECONDITION_FAILED, Failure.CHECK_FAILED);
+
+    void write(
+            Transaction tx, Principal who, String action, Graph graph, String id, Object result) {
+        core.audit().record(tx, who, action, graph.entry().name(), id, result.toString());
+    }
+
+    /** For a change of an open review. An approval has an entry of its own, with its commit. */
+    void changed(Transaction tx, Principal principal, String action, Graph graph, String id) {
+        if (!action.equals(APPROVE)) {
+            write(tx, principal, action, graph, id, "");
+        }
+    }
+
+    /** The merge of a review, with its entries. */
+    MergeRequest merging(
+            Principal principal, Graph graph, MergeRequest request, Review review, Effect effect) {
+        return request.inCommit(
+                request.inCommit()
+                        .andThen(tx -> {
+                            if (!effect.failedChecks().isEmpty()) {
+                                write(
+                                        tx,
+                                        principal,
+                                        "override checks",
+                                        graph,
+                                        review.id(),
+                                        String.join(", ", effect.failedChecks()));
+                            }
+                            write(
+                                    tx,
+                                    principal,
+                                    merge(principal),
+                                    graph,
+                                    review.id(),
+                                    effect.from());
+                        }));
+    }
+
+    /** Ends a review as merged. Without a commit, no other transaction has its entry. */
+    String ended(
+            Transaction tx,
+            Principal who,
+            Events events,
+            Graph graph,
+            String id,
+            ReviewUseCases.End end) {
+        if (end.commit().isEmpty()
+                && ReviewStore.find(tx, graph.id(), id)
+                        .filter(each -> each.state().isOpen())
+                        .isPresent()) {
+            write(tx, who, merge(who), graph, id, "no commit");
+        }
+        var _ = ReviewStore.merged(tx, events, graph, id, end);
+        return id;
+    }
+
+    private static String merge(Principal principal) {
+        return principal.kind() == Principal.Kind.NODE ? MERGE + " automatically" : MERGE;
+    }
+
+    /** A merge without a review runs no checks, so on a protected branch it has an entry. */
+    MergeRequest unreviewed(Principal principal, Graph graph, MergeRequest request) {
+        return request.inCommit(
+                request.inCommit()
+                        .andThen(tx -> {
+                            if (request.source() == MergeRequest.Source.BRANCH
+                                    && graph.findBranch(tx.snapshot(), request.into())
+                                            .filter(into -> into.rules().isProtected())
+                                            .isPresent()) {
+                                write(
+                                        tx,
+                                        principal,
+                                        "merge without review and checks",
+                                        graph,
+                                        request.into(),
+                                        "from " + request.from());
+                            }
+                        }));
+    }
+
+    /**
+     * Runs an approval or a merge, and counts its refusal.
+     *
+     * @param graph a name or id
+     */
+    <T> T refusable(
+            Principal principal, String action, String graph, String object, Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (HedgerowException e) {
+            // the refusals that name an actor are those of Authorizer, which has counted them
+            if (REFUSALS.contains(e.failure()) && !e.context().containsKey("actor")) {
+                String name =
+                        GraphId.matches(graph)
+                                ? core.authorizer().name(new GraphId(graph)).orElse(graph)
+                                : graph;
+                core.audit().countRefusal(principal, action, name, object, e.failure());
+            }
+            throw e;
+        }
+    }
+}
