@@ -196,7 +196,9 @@ final class Providers {
         Provider provider = discover(request.tenant(), completed(request.body()));
         String act = "oidc " + request;
         if (core.once().previousResult(principal, call.key(), act).isEmpty()) {
-            core.store().transact(tx -> replaced(tx, provider)).ifPresent(this::retire);
+            core.store()
+                    .transact(tx -> replaced(tx, provider))
+                    .ifPresent(old -> retire(principal, old));
         }
         var _ =
                 core.once()
@@ -245,21 +247,32 @@ final class Providers {
      * for one transaction. So the provider's row stays until the caller deletes it, and a request
      * that has failed can be repeated.
      */
-    private void retire(Provider old) {
-        var _ =
-                core.store()
-                        .transact(tx -> {
-                            if (admits(tx, old)) {
-                                Users.removeIssuer(tx, old.issuer());
-                            }
-                            return old;
-                        });
+    private void retire(Principal principal, Provider old) {
+        var _ = core.store().transact(tx -> stopSignIns(tx, principal, old));
         Optional<String> next = Optional.of("");
         while (next.isPresent()) {
             String after = next.get();
             next = core.store().transact(tx -> signOut(tx, old, after));
         }
         var _ = core.accessTokens().confirmRevocations();
+    }
+
+    private Provider stopSignIns(Transaction tx, Principal principal, Provider old) {
+        core.accessTokens().requireNotRevoked(tx, principal);
+        if (principal.tenant().equals(old.tenant())
+                && Users.find(tx, old.tenant(), Principal.person(principal.actor()))
+                        .flatMap(Users.User::issuer)
+                        .equals(Optional.of(old.issuer()))) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "%s has signed in at %s, and would be signed out before this change is complete: use the operator's token"
+                            .formatted(principal.actor(), old.issuer()));
+        }
+        if (admits(tx, old)) {
+            Users.removeIssuer(tx, old.issuer());
+            core.audit().record(tx, principal, "close a provider", "", old.tenant(), old.issuer());
+        }
+        return old;
     }
 
     /** Returns the last user of a page, if there may be more. */
@@ -347,7 +360,7 @@ final class Providers {
         core.authorizer().checkOperator(call.principal(), Privilege.ADMINISTER, MANAGE);
         String act = "delete oidc " + tenant;
         if (core.once().previousResult(call.principal(), call.key(), act).isEmpty()) {
-            retire(require(tenant));
+            retire(call.principal(), require(tenant));
         }
         return JsonMapper.shared()
                 .readValue(

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.BranchEndpoints;
+import dev.hedgerow.core.Actions;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.core.Route;
+import dev.hedgerow.operations.Origin;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.rest.RestContext;
 import java.io.IOException;
@@ -259,22 +262,26 @@ final class AuditTest {
                                 "POST /schema/apply",
                                 "{'graphs': 'renamed', 'schema': 'node A { k: I64 @key }'}")
                         .text("id"));
-        admin("POST /graphs", "{'name': 'twins', 'schema': 'node A { k: I64 @key  v: I64 }'}");
-        ok(
-                server.cypher(
-                        server.token(),
-                        "twins",
-                        "main",
-                        "CREATE (:A {k: 1, v: 0}), (:A {k: 2, v: 0})"));
-        ask(
-                server.token(),
-                "POST /graphs/twins/schema/apply",
-                "{'schema': 'node A { k: I64 @key  v: I64 @unique }'}");
-        String failed = server.newest("apply-schema");
-        assertThat(server.ended(failed).get("state").asString()).isEqualTo("failed");
+        Core core = server.node().core();
+        Actions.Job<?> warm =
+                core.actions()
+                        .job(core.accessTokens().caller(server.token(), ""), "warm", "g", "main");
+        String cancelled =
+                core.store()
+                        .transact(tx ->
+                                core.operations()
+                                        .cancel(
+                                                tx,
+                                                warm.enqueue(
+                                                        tx,
+                                                        core.operations(),
+                                                        Origin.of("admin", "default")),
+                                                "admin")
+                                        .id()
+                                        .value());
         leaves(
-                "retry " + server.ended(failed).get("kind").asString(),
-                "POST /operations/%s/retry".formatted(failed),
+                "retry " + server.ended(cancelled).get("kind").asString(),
+                "POST /operations/%s/retry".formatted(cancelled),
                 "");
         leaves(
                 "change a table",

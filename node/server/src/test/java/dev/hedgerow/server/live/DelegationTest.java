@@ -290,6 +290,11 @@ final class DelegationTest {
                             .text("token"));
             old.register(node);
             secrets.forEach(each -> ok(east.ask(each, "GET", "/v1/tokens/self", null)));
+            node.policy("rules: [{id: a, user: user0, graphs: ['*'], actions: [administer]}]");
+            assertThat(
+                            node.ask(secrets.getFirst(), "DELETE", "/v1/tenants/default/oidc", null)
+                                    .text("detail"))
+                    .contains("use the operator's token");
             var core = node.node().core();
             var running = core.accessTokens().caller(secrets.getFirst(), "");
 

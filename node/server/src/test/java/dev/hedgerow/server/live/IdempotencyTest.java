@@ -33,8 +33,8 @@ class IdempotencyTest {
                     "PUT /v1/users/{user}",
                     "DELETE /v1/users/{user}",
                     "PUT /v1/tenants/{tenant}/oidc",
-                    "DELETE /v1/tenants/{tenant}/oidc",
-                    "POST /v1/policy");
+                    "POST /v1/policy",
+                    "DELETE /v1/tenants/{tenant}/oidc");
 
     @TempDir Path folder;
     private LiveServer server;
@@ -513,8 +513,8 @@ class IdempotencyTest {
                             Map.of("disabled", true),
                             "",
                             node.get("/v1/tenants/default/oidc").body(),
-                            "",
-                            Map.of("text", node.get("/v1/policy").text("text")));
+                            Map.of("text", node.get("/v1/policy").text("text")),
+                            "");
             assertThat(node.ask(mia, "GET", "/v1/tokens/self", null).status()).isEqualTo(200);
             for (int i = 0; i < OF_USERS.size(); i++) {
                 String[] route =
@@ -529,14 +529,16 @@ class IdempotencyTest {
                                 (int)
                                         node.audit("").stream()
                                                 .filter(each ->
-                                                        each.startsWith("mia|")
-                                                                && !each.contains("sign in"))
+                                                        !each.matches(
+                                                                ".*(sign in|close a provider).*"))
                                                 .count();
+                // a user cannot remove the own provider
+                String caller = i < OF_USERS.size() - 1 ? mia : node.token();
                 int before = entries.get();
                 for (int again = 0; again < 2; again++) {
                     assertThat(
                                     node.ask(
-                                                    mia,
+                                                    caller,
                                                     route[0],
                                                     route[1],
                                                     bodies.get(i),

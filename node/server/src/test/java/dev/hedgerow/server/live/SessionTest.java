@@ -43,7 +43,15 @@ class SessionTest {
     @Test
     void cookieIsOnlyForTheConsoleAndHasNoToken() {
         String plain = cookie(signIn("token", server.token()));
-        String secure = cookie(signIn("token", server.token(), "Origin", "https://node.example"));
+        String secure =
+                cookie(
+                        signIn(
+                                "token",
+                                server.token(),
+                                "Origin",
+                                "https://node.example",
+                                "Sec-Fetch-Site",
+                                "same-origin"));
 
         assertThat(plain)
                 .startsWith("hedgerow-" + server.node().id() + "=hg_")
