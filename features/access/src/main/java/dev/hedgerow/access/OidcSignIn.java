@@ -293,26 +293,7 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
         if (known.isPresent()) {
             return known.get();
         }
-        String claim = provider.settings().nameClaim().orElseThrow();
-        String wanted =
-                Objects.toString(claims.getClaim(claim), "")
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9._-]", "-")
-                        .replaceAll("^[._-]+|(?<=\\.)\\.", "");
-        if (wanted.isEmpty()) {
-            throw invalid("a first sign-in needs a name in the claim " + claim);
-        }
-        String base = wanted.substring(0, Math.min(wanted.length(), NAME_MAX));
-        Policy policy = Policies.read(tx, tenant).policy();
-        String name =
-                IntStream.rangeClosed(1, NAMESAKES_MAX)
-                        .mapToObj(i -> i == 1 ? base : base + "-" + i)
-                        .filter(each -> !policy.reserves(each) && accounts.isFree(tx, tenant, each))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                invalid(
-                                        "too many users have the name %s; choose another one at the provider"
-                                                .formatted(base)));
+        String name = freeName(tx, provider, claims);
         // the JWTs of a deleted user must not create its successor
         long deleted =
                 tx.get(subject)
@@ -340,6 +321,29 @@ record OidcSignIn(Core core, Providers providers, Accounts accounts) {
                                         provider.issuer()),
                                 1);
         return user;
+    }
+
+    private String freeName(Transaction tx, Providers.Provider provider, JWTClaimsSet claims) {
+        String claim = provider.settings().nameClaim().orElseThrow();
+        String wanted =
+                Objects.toString(claims.getClaim(claim), "")
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9._-]", "-")
+                        .replaceAll("^[._-]+|(?<=\\.)\\.", "");
+        if (wanted.isEmpty()) {
+            throw invalid("a first sign-in needs a name in the claim " + claim);
+        }
+        String base = wanted.substring(0, Math.min(wanted.length(), NAME_MAX));
+        Policy policy = Policies.read(tx, provider.tenant()).policy();
+        return IntStream.rangeClosed(1, NAMESAKES_MAX)
+                .mapToObj(i -> i == 1 ? base : base + "-" + i)
+                .filter(each ->
+                        !policy.reserves(each) && accounts.isFree(tx, provider.tenant(), each))
+                .findFirst()
+                .orElseThrow(() ->
+                        invalid(
+                                "too many users have the name %s; choose another one at the provider"
+                                        .formatted(base)));
     }
 
     /**

@@ -7,21 +7,18 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Previews and executes merges of branches, also those that reviews ask for, and undoes them. */
+/** Previews and executes merges of branches, also those that reviews ask for. */
 final class MergeUseCases {
     /** How often a merge of a review starts again after commits on its branches. */
     private static final int ATTEMPTS = 10;
@@ -45,6 +42,7 @@ final class MergeUseCases {
     private final ReviewUseCases reviews;
     private final BranchUseCases branches;
     private final Checks checks;
+    private final MergeTurns turns;
 
     MergeUseCases(
             Core core,
@@ -53,6 +51,7 @@ final class MergeUseCases {
             BranchUseCases branches,
             Checks checks) {
         this.checks = checks;
+        this.turns = new MergeTurns(core);
         this.reviews = reviews;
         this.branches = branches;
         this.core = core;
@@ -91,8 +90,8 @@ final class MergeUseCases {
      *     names or search indexes it changes
      * @param schema how the merge changes the schema
      * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
-     * @param changes a digest of the changed rows and schema if the target needs approvals; else
-     *     empty
+     * @param changes the digest of the changed rows and the schema steps; empty if it {@link
+     *     #isRefused}
      */
     public record Effect(
             CommitTimestamp from,
@@ -111,6 +110,25 @@ final class MergeUseCases {
             changedChecks = List.copyOf(changedChecks);
             schema = List.copyOf(schema);
             brokenQueries = List.copyOf(brokenQueries);
+        }
+
+        /** Whether not even a preview was possible. The only violation says why. */
+        boolean isRefused() {
+            return changes.isEmpty();
+        }
+
+        Effect with(Checks.Result result) {
+            return new Effect(
+                    from,
+                    into,
+                    counts,
+                    conflicts,
+                    violations,
+                    result,
+                    changedChecks,
+                    schema,
+                    brokenQueries,
+                    changes);
         }
 
         /** The checks that have rows on the result, or cannot run on it. */
@@ -149,7 +167,7 @@ final class MergeUseCases {
                 core.engine()
                         .charged(
                                 principal.account(),
-                                () -> open.previewMerge(request, requested.listing()));
+                                () -> open.previewMerge(request, requested.listing().visible()));
         checkHead(requested.into(), preview.into(), requested.ifHeads().into());
         checkHead(requested.from(), preview.from(), requested.ifHeads().from());
         return new NamedPreview(open.entry().name(), preview);
@@ -163,7 +181,8 @@ final class MergeUseCases {
     }
 
     /**
-     * Merges a branch. If a review asks for this merge, its checks run, and it ends.
+     * Merges a branch. If a review asks for this merge, it must have the effect that the review had
+     * at first; its checks run, and it ends.
      *
      * @param progress an exception from it ends a large merge, and nothing is written
      */
@@ -189,12 +208,21 @@ final class MergeUseCases {
                             .filter(_ -> merge.source() == MergeRequest.Source.BRANCH)
                             .map(from -> open.head(from.name()));
             MergeRequest audited = new ReviewAudit(core).unreviewed(principal, open, request);
-            MergeOutcome outcome = merge(principal, open, audited, progress);
+            MergeOutcome outcome =
+                    turns.take(
+                            open.id(),
+                            merge.into(),
+                            _ -> merge(principal, open, audited, progress));
             head.ifPresent(each -> endBranch(open, request, each, outcome));
             return ConflictViews.written(open, request.into(), outcome);
         }
         String remedy = "merge the review %s with a reason".formatted(review.get().id());
-        var gate = new Gate(review.get(), "", remedy, _ -> {});
+        var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
+        Consumer<Effect> rules =
+                effect ->
+                        seen.require(
+                                reviews.effects(), principal, open, review.get(), request, effect);
+        var gate = new Gate(review.get(), "", remedy, rules);
         return ConflictViews.written(
                 open,
                 request.into(),
@@ -220,7 +248,7 @@ final class MergeUseCases {
     /**
      * A request to merge the branch of a review, with its decisions.
      *
-     * @param ifDecisions the digest of the decisions that the caller has seen
+     * @param ifDecisions the digest of the decisions and changes that the caller has seen
      * @param message empty for the title and message of the review
      * @param reason why the branch is merged although a check fails; the commit records it
      */
@@ -267,14 +295,15 @@ final class MergeUseCases {
             return ConflictViews.written(open, request.into(), earlier.get());
         }
         var _ = ReviewUseCases.requireOpen(review);
-        CommitTimestamp seen = MergeRules.seenCommit(review, requested.ifHeads().from());
+        var seen =
+                new MergeRules.Seen(requested.ifHeads().from(), requested.ifDecisions(), decisions);
+        CommitTimestamp commit = seen.commit(review);
         var digest = new AtomicReference<>("");
         Consumer<Effect> rules =
                 effect -> {
                     digest.set(ReviewStore.digest(decisions, effect.changes()));
-                    MergeRules.require(principal, open, review, seen, effect);
-                    MergeRules.requireSeen(
-                            principal, review, decisions, digest.get(), requested.ifDecisions());
+                    MergeRules.requireAllowed(principal, open, review, effect);
+                    seen.require(reviews.effects(), principal, open, review, request, effect);
                 };
         var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
 
@@ -289,7 +318,7 @@ final class MergeUseCases {
                                                 principal,
                                                 open,
                                                 review,
-                                                seen,
+                                                commit,
                                                 digest.get(),
                                                 gate.reason()));
         return ConflictViews.written(
@@ -332,18 +361,24 @@ final class MergeUseCases {
             MergeRequest request,
             Gate gate,
             MergeRequest.Progress progress) {
+        return turns.take(
+                graph.id(),
+                request.into(),
+                turn -> checked(principal, graph, request, gate, progress, turn));
+    }
+
+    private MergeOutcome checked(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Gate gate,
+            MergeRequest.Progress progress,
+            MergeTurns.Turn turn) {
         Review review = gate.review();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Effect effect =
-                    reviews.freshEffect(principal, graph, review, request)
-                            .orElseThrow(() ->
-                                    HedgerowException.of(
-                                            Failure.BRANCH_NOT_FOUND,
-                                            "A branch of the review %s was deleted"
-                                                    .formatted(review.id())));
+            Effect effect = reviews.effects().require(principal, graph, review, request);
             checkHead(request.into(), effect.into(), request.ifHeads().into());
             checkHead(request.from(), effect.from(), request.ifHeads().from());
-            gate.rules().accept(effect);
             if (effect.conflicts() > 0) {
                 // this result is not the final one, so its checks prove nothing
                 MergePreview preview =
@@ -356,6 +391,7 @@ final class MergeUseCases {
                 }
                 continue;
             }
+            gate.rules().accept(effect);
             checks.requirePassed(
                     principal,
                     graph,
@@ -375,6 +411,7 @@ final class MergeUseCases {
                 endBranch(graph, request, effect.from(), outcome);
                 return outcome;
             }
+            turn.overtaken();
         }
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
@@ -411,68 +448,6 @@ final class MergeUseCases {
                         .orElseGet(() -> message(review));
         String reason = Checks.reason(requested.reason());
         return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
-    }
-
-    /**
-     * Opens a review that undoes the merge of another one. Its branch starts at the merge, and has
-     * the state before it. So later commits on the target branch stay, and are conflicts where they
-     * changed the same values.
-     *
-     * @throws HedgerowException WRONG_STATE if the review has no merge; HISTORY_GONE
-     */
-    public dev.hedgerow.api.Review undo(
-            Principal principal, String graph, String id, Optional<String> key) {
-        Graph open = authorizer.graph(principal, Privilege.WRITE, "undo a merge", graph);
-        Review review = reviews.find(open, id);
-        CommitTimestamp merge =
-                review.end()
-                        .flatMap(ReviewUseCases.End::commit)
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.WRONG_STATE,
-                                        "The review %s has no merge that could be undone"
-                                                .formatted(id)));
-        Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
-        Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
-        boolean schemaStays =
-                Schemas.compare(
-                                open.schema(previous.schemaVersion()),
-                                open.schema(merged.schemaVersion()))
-                        .stream()
-                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
-        if (merged.counts().total() == 0 && schemaStays) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
-                            .formatted(id));
-        }
-        String branch = UndoBranches.name(core, principal, open, id, key);
-        createBranch(principal, graph, branch, merge);
-        CommitTimestamp before = previous.id();
-        String title = Review.title("Undo: " + review.title(), branch);
-        var revert =
-                new BranchUseCases.RevertTo(
-                        branch, before.toString(), Optional.empty(), title, Optional.empty());
-        var _ = branches.revertTo(principal, graph, revert, _ -> {});
-        String message =
-                "Restores the rows that the merge %s of %s changed. The schema %s."
-                        .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
-        var request =
-                new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
-        return reviews.open(principal, graph, request, key);
-    }
-
-    /** A repeated request continues with the branch. */
-    private void createBranch(
-            Principal principal, String graph, String branch, CommitTimestamp from) {
-        try {
-            var at = new ViewAddress.AtCommit(from);
-            var _ = branches.create(principal, graph, branch, at, Optional.empty());
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.ALREADY_EXISTS) {
-                throw e;
-            }
-        }
     }
 
     private void endReview(Principal principal, Graph graph, Review review, MergeOutcome outcome) {

@@ -5,6 +5,7 @@ import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -33,6 +34,22 @@ record ReviewAudit(Core core) {
         if (!action.equals(APPROVE)) {
             write(tx, principal, action, graph, id, "");
         }
+    }
+
+    void leftOut(
+            Transaction tx,
+            Principal principal,
+            Graph graph,
+            String id,
+            long rows,
+            CommitTimestamp head) {
+        write(
+                tx,
+                principal,
+                "leave out rows",
+                graph,
+                id,
+                "%d of the rows of %s".formatted(rows, head));
     }
 
     /** The merge of a review, with its entries. */

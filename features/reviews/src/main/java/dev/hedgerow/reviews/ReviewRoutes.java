@@ -224,7 +224,8 @@ final class ReviewRoutes {
     }
 
     private Review undo(Call call, OfReview request) {
-        return merges.undo(call.principal(), request.graph(), request.review(), call.key());
+        return new Undos(core, reviews)
+                .undo(call.principal(), request.graph(), request.review(), call.key());
     }
 
     private Review close(Call call, CloseReviewRequest request) {

@@ -6,7 +6,6 @@ import dev.hedgerow.cells.Tier;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.CsvFiles;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.rest.CoreRoutes;

@@ -8,7 +8,6 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.OneTimeCodes;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.ResponseFormats;

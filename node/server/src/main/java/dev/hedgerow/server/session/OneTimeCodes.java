@@ -1,5 +1,6 @@
-package dev.hedgerow.core;
+package dev.hedgerow.server.session;
 
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Environment;
@@ -14,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Codes that each begin one session within ten minutes. They are only in memory: after a restart,
  * the node prints another one.
  */
-public final class OneTimeCodes {
+final class OneTimeCodes {
     public static final Duration VALID = Duration.ofMinutes(10);
 
     private static final int CODES_MAX = 16;

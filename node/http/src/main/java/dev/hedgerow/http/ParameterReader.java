@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.http;
 
 import dev.hedgerow.kernel.FloatList;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import tools.jackson.databind.annotation.JsonDeserialize;
  * Reads the parameters of a query, and packs lists of floats as it goes. Other bodies keep exact
  * decimals, since only the schema knows their types.
  */
-public final class ParameterReader extends ValueDeserializer<Optional<Object>> {
+final class ParameterReader extends ValueDeserializer<Optional<Object>> {
     /** Assigns this reader to a request. */
     public interface OfRequest {
         @JsonDeserialize(using = ParameterReader.class)

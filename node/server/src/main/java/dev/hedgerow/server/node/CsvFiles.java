@@ -1,4 +1,4 @@
-package dev.hedgerow.core;
+package dev.hedgerow.server.node;
 
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.cypher.CypherError;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * it has checked, which is why it does not use the JDK's HTTP client: that resolves the name once
  * more (DNS rebinding; OWASP, "Server Side Request Forgery Prevention Cheat Sheet"). Thread-safe.
  */
-public final class CsvFiles implements CsvSource {
+final class CsvFiles implements CsvSource {
     /** Files that the queries of a node can have open together. */
     static final int OPEN_MAX = 128;
 

@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.http;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds missing values in request bodies: required record components and elements of lists. */
-public final class RequiredFields {
+final class RequiredFields {
     private static final ClassValue<List<Member>> MEMBERS =
             new ClassValue<>() {
                 @Override
