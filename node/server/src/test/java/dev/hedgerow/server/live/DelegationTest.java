@@ -227,8 +227,9 @@ final class DelegationTest {
 
     private static String mcp(Path home, String tool, String arguments) {
         String call =
-                "{'jsonrpc': '2.0', 'id': 1, 'method': 'tools/call', 'params': {'name': '%s', 'arguments': {'graph': 'mcp', %s}}}";
-        return command(home, call.formatted(tool, arguments).replace('\'', '"'), "mcp");
+                "{'jsonrpc': '2.0', 'id': 1, 'method': 'tools/call', 'params': {'name': '%s', 'arguments': {'graph': 'mcp', %s}}}"
+                        .formatted(tool, arguments);
+        return command(home, call.replace('\'', '"'), "mcp");
     }
 
     @Test
