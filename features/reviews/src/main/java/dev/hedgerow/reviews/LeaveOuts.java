@@ -170,6 +170,7 @@ final class LeaveOuts {
                             tx, graph.id(), id, head, left, digest(principal, request));
                     ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
                     events.emit(tx, graph.id(), EventType.REVIEW_TRIMMED, subject);
+                    new ReviewAudit(core).leftOut(tx, principal, graph, id, plan.rows(), head);
                 };
         // under another name, so that the reviewer is no author and may still merge
         var revert =

@@ -1,7 +1,6 @@
 package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
@@ -122,28 +121,6 @@ final class MergeRules {
                 Failure.PRECONDITION_FAILED,
                 "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command to use. In the API, send %s"
                         .formatted(review.id(), what, field));
-    }
-
-    /** The request with its entry in the audit log. */
-    static MergeRequest audited(
-            Core core,
-            Principal principal,
-            Graph graph,
-            MergeRequest request,
-            Review review,
-            Effect effect) {
-        String action = effect.failedChecks().isEmpty() ? "merge a review" : "override checks";
-        return request.inCommit(
-                request.inCommit()
-                        .andThen(tx ->
-                                core.audit()
-                                        .record(
-                                                tx,
-                                                principal,
-                                                action,
-                                                graph.entry().name(),
-                                                review.id(),
-                                                effect.from().toString())));
     }
 
     /** Passes if the protection of the target branch lets the caller merge. */

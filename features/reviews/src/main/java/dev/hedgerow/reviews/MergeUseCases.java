@@ -4,29 +4,23 @@ import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.SchemaStep;
-import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Transaction;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +28,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Previews and executes merges of branches, also those that reviews ask for, and undoes them. */
+/** Previews and executes merges of branches, also those that reviews ask for. */
 final class MergeUseCases {
     /** How often a merge of a review starts again after commits on its branches. */
     private static final int ATTEMPTS = 10;
-
-    private static final int SUFFIX_BYTES = 4;
 
     /** A condition that no branch satisfies. */
     private static final MergeRequest.Heads NEVER =
@@ -215,11 +207,12 @@ final class MergeUseCases {
                     open.findBranch(merge.from())
                             .filter(_ -> merge.source() == MergeRequest.Source.BRANCH)
                             .map(from -> open.head(from.name()));
+            MergeRequest audited = new ReviewAudit(core).unreviewed(principal, open, request);
             MergeOutcome outcome =
                     turns.take(
                             open.id(),
                             merge.into(),
-                            _ -> merge(principal, open, request, progress));
+                            _ -> merge(principal, open, audited, progress));
             head.ifPresent(each -> endBranch(open, request, each, outcome));
             return ConflictViews.written(open, request.into(), outcome);
         }
@@ -410,8 +403,8 @@ final class MergeUseCases {
             var heads =
                     new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
             MergeRequest audited =
-                    MergeRules.audited(
-                            core, principal, graph, request.ifHeads(heads), review, effect);
+                    new ReviewAudit(core)
+                            .merging(principal, graph, request.ifHeads(heads), review, effect);
             MergeOutcome outcome = merge(principal, graph, audited, progress);
             endReview(principal, graph, review, outcome);
             if (!(outcome instanceof MergeOutcome.HeadMoved)) {
@@ -455,74 +448,6 @@ final class MergeUseCases {
                         .orElseGet(() -> message(review));
         String reason = Checks.reason(requested.reason());
         return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
-    }
-
-    /**
-     * Opens a review that undoes the merge of another one. Its branch starts at the merge, and has
-     * the state before it. So later commits on the target branch stay, and are conflicts where they
-     * changed the same values.
-     *
-     * @throws HedgerowException WRONG_STATE if the review has no merge; HISTORY_GONE
-     */
-    public dev.hedgerow.api.Review undo(
-            Principal principal, String graph, String id, Optional<String> key) {
-        Graph open = authorizer.graph(principal, Privilege.WRITE, "undo a merge", graph);
-        Review review = reviews.find(open, id);
-        CommitTimestamp merge =
-                review.end()
-                        .flatMap(ReviewUseCases.End::commit)
-                        .orElseThrow(() ->
-                                HedgerowException.of(
-                                        Failure.WRONG_STATE,
-                                        "The review %s has no merge that could be undone"
-                                                .formatted(id)));
-        Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
-        Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
-        boolean schemaStays =
-                Schemas.compare(
-                                open.schema(previous.schemaVersion()),
-                                open.schema(merged.schemaVersion()))
-                        .stream()
-                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
-        if (merged.counts().total() == 0 && schemaStays) {
-            throw HedgerowException.of(
-                    Failure.WRONG_STATE,
-                    "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
-                            .formatted(id));
-        }
-        // nobody can have prepared a branch of this name, and a repeated request finds its own
-        String secret = principal.own(key).orElseGet(new Ids(core.environment())::body);
-        String branch =
-                "undo/%s-%s"
-                        .formatted(
-                                id,
-                                HexFormat.of().formatHex(Digests.sha256(secret), 0, SUFFIX_BYTES));
-        createBranch(principal, graph, branch, merge);
-        CommitTimestamp before = previous.id();
-        String title = Review.title("Undo: " + review.title(), branch);
-        var revert =
-                new BranchUseCases.RevertTo(
-                        branch, before.toString(), Optional.empty(), title, Optional.empty());
-        var _ = branches.revertTo(principal, graph, revert, _ -> {});
-        String message =
-                "Restores the rows that the merge %s of %s changed. The schema %s."
-                        .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
-        var request =
-                new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
-        return reviews.open(principal, graph, request, key);
-    }
-
-    /** A repeated request continues with the branch. */
-    private void createBranch(
-            Principal principal, String graph, String branch, CommitTimestamp from) {
-        try {
-            var at = new ViewAddress.AtCommit(from);
-            var _ = branches.create(principal, graph, branch, at, Optional.empty());
-        } catch (HedgerowException e) {
-            if (e.failure() != Failure.ALREADY_EXISTS) {
-                throw e;
-            }
-        }
     }
 
     private void endReview(Principal principal, Graph graph, Review review, MergeOutcome outcome) {

@@ -2,8 +2,6 @@ package dev.hedgerow.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.Query;
-import dev.hedgerow.core.rest.ParameterReader;
-import dev.hedgerow.core.rest.RequiredFields;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.SpellingSuggester;

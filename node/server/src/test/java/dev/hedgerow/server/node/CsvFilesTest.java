@@ -1,4 +1,4 @@
-package dev.hedgerow.core;
+package dev.hedgerow.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

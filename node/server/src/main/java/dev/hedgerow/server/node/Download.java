@@ -1,4 +1,4 @@
-package dev.hedgerow.core;
+package dev.hedgerow.server.node;
 
 import dev.hedgerow.egress.AllowedHosts;
 import dev.hedgerow.egress.HttpSockets;

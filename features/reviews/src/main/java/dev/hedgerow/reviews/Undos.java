@@ -1,0 +1,101 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.core.BranchUseCases;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Digests;
+import dev.hedgerow.core.Permissions;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.Ids;
+import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.schema.SchemaStep;
+import dev.hedgerow.schema.Schemas;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Undoes the merge of a review with another review, from a branch that its caller may write. */
+record Undos(Core core, ReviewUseCases reviews) {
+    private static final String UNDO = "undo/";
+    private static final int SUFFIX_BYTES = 4;
+    private static final int NAME_MAX = 100;
+
+    /**
+     * Opens a review that undoes the merge of another one. Its branch starts at the merge, and has
+     * the state before it. So later commits on the target branch stay, and are conflicts where they
+     * changed the same values.
+     *
+     * @throws HedgerowException WRONG_STATE if the review has no merge; HISTORY_GONE
+     */
+    dev.hedgerow.api.Review undo(
+            Principal principal, String graph, String id, Optional<String> key) {
+        Graph open = core.authorizer().graph(principal, Privilege.WRITE, "undo a merge", graph);
+        Review review = reviews.find(open, id);
+        CommitTimestamp merge =
+                review.end()
+                        .flatMap(ReviewUseCases.End::commit)
+                        .orElseThrow(() ->
+                                HedgerowException.of(
+                                        Failure.WRONG_STATE,
+                                        "The review %s has no merge that could be undone"
+                                                .formatted(id)));
+        Commit merged = open.log(review.into(), Optional.of(merge.next()), 1).getFirst();
+        Commit previous = open.log(review.into(), Optional.of(merge), 1).getFirst();
+        boolean schemaStays =
+                Schemas.compare(
+                                open.schema(previous.schemaVersion()),
+                                open.schema(merged.schemaVersion()))
+                        .stream()
+                        .allMatch(step -> step.category() == SchemaStep.Category.ADDITIVE);
+        if (merged.counts().total() == 0 && schemaStays) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
+                            .formatted(id));
+        }
+        String branch = name(principal, open, id, key);
+        createBranch(principal, graph, branch, merge);
+        CommitTimestamp before = previous.id();
+        String title = Review.title("Undo: " + review.title(), branch);
+        var revert =
+                new BranchUseCases.RevertTo(
+                        branch, before.toString(), Optional.empty(), title, Optional.empty());
+        var _ = core.branches().revertTo(principal, graph, revert, _ -> {});
+        String message =
+                "Restores the rows that the merge %s of %s changed. The schema %s."
+                        .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
+        var request =
+                new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
+        return reviews.open(principal, graph, request, key);
+    }
+
+    /** A repeated request continues with the branch. */
+    private void createBranch(
+            Principal principal, String graph, String branch, CommitTimestamp from) {
+        try {
+            var at = new ViewAddress.AtCommit(from);
+            var _ = core.branches().create(principal, graph, branch, at, Optional.empty());
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.ALREADY_EXISTS) {
+                throw e;
+            }
+        }
+    }
+
+    /** Nobody can have prepared a branch of this name, and a repeated request finds its own. */
+    private String name(Principal principal, Graph graph, String review, Optional<String> key) {
+        String secret = principal.own(key).orElseGet(new Ids(core.environment())::body);
+        String suffix = HexFormat.of().formatHex(Digests.sha256(secret), 0, SUFFIX_BYTES);
+        String own =
+                Permissions.branchPrefix(
+                        principal, grant -> grant.includes(graph.id(), graph.entry().name()));
+        String prefix = own.endsWith(UNDO) ? own : own + UNDO;
+        String name = prefix + review + "-" + suffix;
+        return name.length() <= NAME_MAX ? name : prefix + suffix;
+    }
+}
