@@ -221,7 +221,8 @@ record ReviewIndex(
                             .map(ChangedRow::of)
                             .filter(read ->
                                     read.before().equals(row.before())
-                                            && read.after().equals(row.after()))
+                                            && read.after().equals(row.after())
+                                            && read.nodes().equals(row.nodes()))
                             .isPresent();
             Row indexed = Row.of(position, row, values, isReadable ? null : change, this::shared);
             reserve(

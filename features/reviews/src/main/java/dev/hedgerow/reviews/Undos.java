@@ -55,7 +55,7 @@ record Undos(Core core, ReviewUseCases reviews) {
         if (merged.counts().total() == 0 && schemaStays) {
             throw HedgerowException.of(
                     Failure.WRONG_STATE,
-                    "The merge of %s changed no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
+                    "The merge of %s wrote no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
                             .formatted(id));
         }
         String branch = name(principal, open, id, key);

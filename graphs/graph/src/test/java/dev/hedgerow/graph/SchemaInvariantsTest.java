@@ -345,12 +345,10 @@ class SchemaInvariantsTest {
                         // a later entry is a change of the schema, which writes no row
                         assertThat(graph.history(branch, node.entity(), Optional.empty(), 99))
                                 .filteredOn(each ->
-                                        each.change().newValues().isEmpty()
-                                                || ((Change.OfNode) each.change())
-                                                        .after()
-                                                        .orElseThrow()
-                                                        .version()
-                                                        .equals(each.commit().id()))
+                                        each.change()
+                                                .after()
+                                                .map(Node::version)
+                                                .equals(Optional.of(each.commit().id())))
                                 .first()
                                 .satisfies(each ->
                                         assertThat(each.commit().id()).isEqualTo(node.version()));

@@ -42,8 +42,8 @@ final class HostileAgentTest {
             edge R: Account -> Account @multi { k: String  n: I64? }
             """;
     private static final String STATE =
-            "MATCH (e) RETURN labels(e) AS labels, properties(e) AS properties, [] AS ends UNION ALL"
-                    + " MATCH (a)-[e]->(b) RETURN [type(e)] AS labels, properties(e) AS properties, [a.k, b.k] AS ends";
+            "MATCH (e) RETURN labels(e) AS labels, properties(e) AS properties, elementId(e) AS id UNION ALL"
+                    + " MATCH ()-[e]->() RETURN [type(e)] AS labels, properties(e) AS properties, elementId(e) AS id";
     private static final Pattern NODE = Pattern.compile("(?<=node )\\w+");
     private static final Pattern PROPERTY = Pattern.compile("(?m)^    (?!k:)(\\w+): (\\w+).*\\n");
     private static final String LABELS = ":labels";
@@ -300,7 +300,11 @@ final class HostileAgentTest {
                         get(path + "/changes?limit=1000&group=" + group.get("id").asString())
                                 .get("changes")) {
                     Map<String, String> changed = difference(side(row, true), side(row, false));
-                    String key = row.get(row.has("data") ? "data" : "before").get("k").asString();
+                    String key =
+                            (isOpen
+                                            ? row.get("key")
+                                            : row.get(row.has("data") ? "data" : "before").get("k"))
+                                    .asString();
                     if (!changed.isEmpty()) {
                         assertThat(rows.put(key, changed)).isNull();
                     }
@@ -376,7 +380,7 @@ final class HostileAgentTest {
         for (JsonNode row :
                 ok(server.post(graph + "/query", Map.of("cypher", STATE))).json().get("rows")) {
             rows.put(
-                    row.get(1).get("k").asString(),
+                    (isOpen ? row.get(2) : row.get(1).get("k")).asString(),
                     state(row.get(0).valueStream().map(JsonNode::asString).toList(), row.get(1)));
         }
         return rows;

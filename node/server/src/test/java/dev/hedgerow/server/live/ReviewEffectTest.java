@@ -154,6 +154,16 @@ final class ReviewEffectTest {
     }
 
     @Test
+    void relationshipHasTheEndsThatItsTargetHasRenamed() {
+        String edge = " { name: String @key }\nedge R: %s -> %<s";
+        create("node A" + edge.formatted("A"), "CREATE (:A {name: 'a'})");
+        run("dev", "MATCH (a) CREATE (a)-[:R]->(a)");
+        apply("main", "node B @rename_from(\"A\")" + edge.formatted("B"));
+
+        assertThat(text(open("dev"))).isEqualTo("+ B \"a\" -R-> B \"a\"");
+    }
+
+    @Test
     void mergeWithoutADigestFailsOnlyIfTheEffectHasChanged() {
         create("", "CREATE (:Account {name: 'mallory', admin: true}), (:Note {text: 'teh'})");
         run("dev", "MATCH (a:Account) SET a.admin = false");
