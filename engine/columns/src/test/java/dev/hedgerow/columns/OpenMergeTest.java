@@ -15,20 +15,31 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.graph.Node;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Constraint;
+import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Stores;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -341,19 +352,170 @@ class OpenMergeTest {
                 .isInstanceOf(MergeOutcome.Merged.class);
     }
 
-    @Test
-    void collisionOfAPickedEntityIsJoinedByName() {
-        var open = forked("", "", "", "MERGE (p:Page {title: 'Hme'}) SET p.title = 'Home'");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "MERGE (p:Page {title: 'Hme'}) SET p.title = 'Home'",
+                "MERGE (:A {k: 1})-[:R]->(:B) WITH 1 AS one MATCH (a:A) MERGE (a)-[p:Page {title: 'Hme'}]->(a) SET p.title = 'Home'"
+            })
+    void pickedEntityThatHasLostItsIdentityDoesNotCollideWithItself(String creation) {
+        String page = creation.contains("[p") ? "MATCH ()-[p:Page]->() " : "MATCH (p:Page) ";
+        var open = forked("", "", "", creation);
         var _ = open.graph().merge(ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK));
-        run(open, "main", "MATCH (p) SET p.views = 5, p.body = 'old'");
-        run(open, "dev", "MATCH (p) SET p.body = 'new'");
+        run(open, "main", page + "SET p.views = 5");
+        run(open, "dev", page + "SET p.body = 'new'");
+        String read = page + "RETURN p.views, p.body, p.tag";
+
+        assertThat(merged(open, ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK), read))
+                .isEqualTo("[[5, new, null]]");
+        run(open, "dev", page + "SET p.tag = 1");
+        assertThat(merged(open, MERGE, read)).isEqualTo("[[5, new, 1]]");
+    }
+
+    private static final String SEAT =
+            "CREATE (:Plane); MATCH (p:Plane) MERGE (s:Seat {no: 1}) MERGE (p)-[r:SOLD {no: 1}]->(p) SET s.who = 'Ann', r.who = 'Ann'";
+    private static final String NEW_SEAT =
+            "MATCH (s:Seat) DETACH DELETE s; MERGE (s:Seat {no: 1}) SET s.who = 'Bob'";
+    private static final String NEW_SALE =
+            "MATCH (p)-[r:SOLD]->() DELETE r MERGE (p)-[n:SOLD {no: 1}]->(p) SET n.who = 'Bob'";
+    private static final String MEALS =
+            "MATCH (s:Seat) RETURN s.who AS who, s.meal IS NOT NULL OR EXISTS { (s)--() } AS eats UNION ALL MATCH ()-[r:SOLD]->() RETURN r.who AS who, r.meal IS NOT NULL AS eats";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "MATCH (s:Seat) SET s.meal = 'vegan'",
+                "MATCH (s:Seat) CREATE (s)-[:GETS]->(:Meal)",
+                "MATCH (s:Seat) CREATE (s)<-[:FOR]-(:Meal)",
+                "MATCH ()-[r:SOLD]->() SET r.meal = 'vegan'"
+            })
+    void entityThatIsCreatedAgainInheritsNothingFromTheDeletedOne(String meal) {
+        String again = meal.contains("SOLD") ? NEW_SALE : NEW_SEAT;
+        String inOne = again.replace(";", " WITH 1 AS one");
+        for (String rules : List.of("", "node Seat { no: Any? @unique }")) {
+            for (var source :
+                    List.of(MergeRequest.Source.BRANCH, MergeRequest.Source.CHERRY_PICK)) {
+                for (var open :
+                        List.of(
+                                forked(rules, SEAT, again, meal),
+                                forked(rules, SEAT, meal, inOne))) {
+                    MergeRequest request =
+                            source == MERGE.source() ? MERGE : ofHead(open, "dev", source);
+                    var before = open.run("main", MEALS);
+                    var found = open.graph().previewMerge(request, MergePreview.Page.FIRST);
+
+                    assertThat(found.conflicts())
+                            .extracting(MergeConflict::kind)
+                            .containsExactly(Kind.ID_COLLISION);
+                    var ours =
+                            Map.<String, Resolution>of(
+                                    found.conflicts().getFirst().id(), new Resolution.Ours());
+                    assertThat(open.graph().merge(request.resolving(ours)))
+                            .isInstanceOfAny(
+                                    MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
+                    assertThat(open.run("main", MEALS)).isEqualTo(before);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "`` | " + NEW_SEAT,
+                "MATCH (s:Seat) DELETE s | " + NEW_SEAT,
+                NEW_SEAT + " | MATCH (s:Seat) DELETE s",
+                NEW_SEAT + " | " + NEW_SEAT
+            })
+    void entityThatIsCreatedAgainIsNewForAMerge(String ours, String theirs) {
+        var open = forked("", SEAT + "; MATCH (s:Seat) SET s.meal = 'vegan'", ours, theirs);
+
+        assertThat(merged(open, MERGE, "MATCH (s:Seat) RETURN s.who, s.meal"))
+                .isEqualTo("[[Bob, null]]");
+    }
+
+    @Test
+    void revertsLeaveTheNextEntityWithTheIdAlone() {
+        var open =
+                forked(
+                        "",
+                        SEAT + "; MATCH (s:Seat) SET s.meal = 'fish'",
+                        "MATCH (s:Seat) REMOVE s.meal",
+                        "");
+        MergeRequest ofChange = ofHead(open, "main", MergeRequest.Source.REVERT);
+        run(open, "main", "MATCH (s:Seat) REMOVE s.who; MATCH (s:Seat) DELETE s");
+        MergeRequest ofDeletion = ofHead(open, "main", MergeRequest.Source.REVERT);
+        run(open, "main", "MERGE (s:Seat {no: 1}) SET s.who = 'Bob'");
+
+        for (MergeRequest revert : List.of(ofChange, ofDeletion)) {
+            assertThat(open.graph().previewMerge(revert, MergePreview.Page.FIRST).conflicts())
+                    .extracting(MergeConflict::kind)
+                    .containsExactly(Kind.ID_COLLISION);
+        }
+    }
+
+    @Test
+    void rowsKeepTheEntityThatTheyReplaceUnlessItWasDeleted() {
+        var open = forked("", "MERGE (:Seat {no: 1})", "", "MATCH (s) SET s.meal = 'vegan'");
+        var place = new SourceLocation("ops", 1);
+        Map<String, @Nullable Object> bob =
+                Map.of(
+                        "labels",
+                        List.of("Seat"),
+                        "identity",
+                        List.of(":Seat", ".no"),
+                        "properties",
+                        Map.of("no", 1L, "who", "Bob"));
+        Row seat =
+                new Row.NodeRow(
+                        place,
+                        RowOperation.UPSERT,
+                        "Node",
+                        Optional.empty(),
+                        Optional.empty(),
+                        bob);
+        var id =
+                Optional.of(
+                        open.run("main", "MATCH (s) RETURN elementId(s)").getFirst().getFirst()
+                                + "");
+        Row deletion =
+                new Row.NodeRow(place, RowOperation.DELETE, "Node", id, Optional.empty(), Map.of());
+
+        var _ = open.graph().write(WriteRequest.of("main", List.of(seat), "ann")).orThrow();
+        assertThat(conflicts(open)).isEmpty();
+
+        var _ =
+                open.graph()
+                        .write(WriteRequest.of("main", List.of(deletion, seat), "ann"))
+                        .orThrow();
+        assertThat(conflicts(open))
+                .extracting(MergeConflict::kind)
+                .containsExactly(Kind.ID_COLLISION);
+    }
+
+    @Test
+    void entityThatSeveralBranchesCreatedStaysOneInLaterMerges() {
+        var open = forked("", "", "", "");
+        open.graph().createBranch(CreateBranch.of("sub", "ann"));
+        for (String branch : List.of("main", "dev", "sub")) {
+            run(open, branch, "MERGE (c:Cart {user: 1}) MERGE (c)-[:R]->(c)");
+        }
+        assertThat(open.graph().merge(MergeRequest.of("sub", "dev", "ann")))
+                .isInstanceOf(MergeOutcome.Merged.class);
+        assertThat(open.graph().previewMerge(MERGE, MergePreview.Page.FIRST).changes())
+                .allMatch(change -> change.key().type().equals("RetiredId"));
+        var _ = open.graph().merge(MERGE);
+        run(open, "main", "MATCH (c:Cart) REMOVE c:Cart SET c:Order");
+        run(open, "sub", "MATCH (c)-[r]->() SET c.tea = 1, r.tea = 2 CREATE (c)-[:HAS]->()");
 
         assertThat(
                         merged(
                                 open,
-                                naming(open, new Resolution.Theirs()),
-                                "MATCH (p) RETURN p.views, p.body"))
-                .isEqualTo("[[5, new]]");
+                                MergeRequest.of("sub", "main", "ann"),
+                                "MATCH (o:Order)-[r:R]->(o)-[:HAS]->() RETURN o.tea, r.tea"))
+                .isEqualTo("[[1, 2]]");
     }
 
     @Test
@@ -447,6 +609,12 @@ class OpenMergeTest {
                 .toList();
     }
 
+    private static boolean hasReplaced(Map<String, Object> base, Map<String, Object> side) {
+        return side.keySet().stream()
+                .map(id -> id + ".inherited")
+                .anyMatch(mark -> base.containsKey(mark) && !side.containsKey(mark));
+    }
+
     @Test
     void randomBranchesMergeFactByFact() {
         long seed = Seeds.next();
@@ -458,12 +626,17 @@ class OpenMergeTest {
                             Stream.generate(() -> statement(random))
                                     .limit(6)
                                     .collect(Collectors.joining(";"));
-            var open = forked("", some.get() + ";" + some.get(), "", "");
+            String mark = "; MATCH (n) SET n.inherited = 1; MATCH ()-[r]->() SET r.inherited = 1";
+            var open = forked("", some.get() + ";" + some.get() + mark, "", "");
             Map<String, Object> base = facts(open, "main");
             run(open, "main", some.get());
             run(open, "dev", some.get());
             Map<String, Object> expected = facts(open, "main");
             Map<String, Object> theirs = facts(open, "dev");
+            // a side has created an entity of the base again; the next test has a model of that
+            if (Stream.of(expected, theirs).anyMatch(side -> hasReplaced(base, side))) {
+                continue;
+            }
             assertThat(
                             conflicts(open).stream()
                                     .filter(each -> each.kind() == Kind.ID_COLLISION)
@@ -500,6 +673,165 @@ class OpenMergeTest {
             compared += isByFacts ? 1 : 0;
         }
         assertThat(compared).as("seed %d", seed).isGreaterThan(20);
+    }
+
+    @Test
+    void randomHistoriesNeitherFuseTwoEntitiesNorSplitOne() {
+        long seed = Seeds.next();
+        var random = new Random(seed);
+        for (int round = 0; round < Scale.of(180, 18); round++) {
+            var history = new Births(forked("", "", "", ""), random, round % 3 == 0);
+            try {
+                for (int step = 0; step < 45; step++) {
+                    history.step(step);
+                }
+            } catch (AssertionError e) {
+                throw new AssertionError(
+                        "seed %d, round %d%n%s"
+                                .formatted(seed, round, String.join("\n", history.story)),
+                        e);
+            }
+        }
+    }
+
+    /**
+     * A model of what an entity is. A creation sets a property with a new name, its birth. Every
+     * later write records the births that it has seen, also a relationship those of its node.
+     */
+    private static final class Births {
+        private static final String OF_S = "[k IN keys(s) WHERE k STARTS WITH 'born']";
+
+        private final OpenStore open;
+        private final Random random;
+        private final boolean picks;
+        private final CommitTimestamp first;
+        private final List<String> story = new ArrayList<>();
+
+        /** The births in the history of each branch, and in the history before each birth. */
+        private final Map<String, Set<String>> known = new TreeMap<>();
+
+        private final Map<String, Set<String>> earlier = new HashMap<>();
+
+        Births(OpenStore open, Random random, boolean picks) {
+            this.open = open;
+            this.random = random;
+            this.picks = picks;
+            first = open.graph().head("main");
+            List.of("main", "dev").forEach(branch -> known.put(branch, new HashSet<>()));
+        }
+
+        private String branch() {
+            return List.copyOf(known.keySet()).get(random.nextInt(known.size()));
+        }
+
+        private Set<String> known(String branch) {
+            return Objects.requireNonNull(known.get(branch));
+        }
+
+        void step(int step) {
+            String branch = branch();
+            String from = branch();
+            String seat = "(s:Seat {no: %d})".formatted(random.nextInt(2));
+            switch (random.nextInt(14)) {
+                case 0 -> {
+                    if (known.size() < 4) {
+                        story.add("fork b%d from %s".formatted(step, branch));
+                        open.graph()
+                                .createBranch(
+                                        CreateBranch.of("b" + step, "ann")
+                                                .from(new ViewAddress.Head(branch)));
+                        known.put("b" + step, new HashSet<>(known(branch)));
+                    }
+                }
+                case 1, 2, 3 -> {
+                    earlier.put("born" + step, Set.copyOf(known(branch)));
+                    known(branch).add("born" + step);
+                    write(branch, "MERGE %s ON CREATE SET s.born%d = 1".formatted(seat, step));
+                }
+                case 4, 5 -> write(branch, "MATCH %s DETACH DELETE s".formatted(seat));
+                case 6 -> write(branch, "MATCH %s SET s.saw%d = %s".formatted(seat, step, OF_S));
+                case 7 ->
+                        write(
+                                branch,
+                                "MATCH %s CREATE (s)-[:R {saw: %s}]->()".formatted(seat, OF_S));
+                case 8 -> write(branch, "MATCH %s SET s.no = %d".formatted(seat, 100 + step));
+                default -> merge(from, branch);
+            }
+        }
+
+        private void write(String branch, String cypher) {
+            story.add(branch + ": " + cypher);
+            run(open, branch, cypher);
+        }
+
+        private void merge(String from, String into) {
+            if (from.equals(into) || known(from).isEmpty()) {
+                return;
+            }
+            var request = MergeRequest.of(from, into, "ann");
+            var head = open.graph().head(from);
+            if (picks && random.nextBoolean() && head.isAfter(first)) {
+                request =
+                        MergeRequest.of(head.toString(), into, "ann")
+                                .source(MergeRequest.Source.CHERRY_PICK);
+            }
+            story.add("%s %s into %s".formatted(request.source(), from, into));
+            var resolutions = new HashMap<String, Resolution>();
+            for (var each :
+                    open.graph().previewMerge(request, MergePreview.Page.FIRST).conflicts()) {
+                if (each.kind() == Kind.ID_COLLISION) {
+                    story.add("  " + each.problem());
+                    resolutions.put(each.id(), new Resolution.Ours());
+                    assertThat(births(each.ours()).stream().filter(births(each.theirs())::contains))
+                            .as("the common births of a collision")
+                            .isEmpty();
+                }
+            }
+            assertThat(
+                            open.graph()
+                                    .merge(
+                                            request.resolving(resolutions)
+                                                    .otherwise(new Resolution.Ours())))
+                    .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
+            known(into).addAll(known(from));
+            // a pick leaves no history, so a later merge cannot know which entity came first
+            if (!picks) {
+                open.run(
+                                into,
+                                "MATCH (s:Seat) RETURN %s + reduce(all = [], k IN [k IN keys(s) WHERE k STARTS WITH 'saw'] | all + s[k]) + reduce(all = [], saw IN [(s)-[r]->() | r.saw] | all + saw)"
+                                        .formatted(OF_S))
+                        .forEach(row ->
+                                checkIsOne((List<?>) Objects.requireNonNull(row.getFirst())));
+            }
+        }
+
+        private static List<String> births(MergeConflict.Side side) {
+            return side.value() instanceof Node node
+                    ? OpenRow.of(node.values()).properties().keySet().stream()
+                            .filter(name -> name.startsWith("born"))
+                            .toList()
+                    : List.of();
+        }
+
+        /** Only concurrent births can be one entity. */
+        private void checkIsOne(List<?> births) {
+            var left = new TreeSet<>(births.stream().map(String::valueOf).toList());
+            var joined = new ArrayList<>(List.of(left.removeFirst()));
+            for (int i = 0; i < joined.size(); i++) {
+                String one = joined.get(i);
+                var concurrent =
+                        left.stream()
+                                .filter(other -> !follows(one, other) && !follows(other, one))
+                                .toList();
+                joined.addAll(concurrent);
+                concurrent.forEach(left::remove);
+            }
+            assertThat(left).as("fused with %s", joined).isEmpty();
+        }
+
+        private boolean follows(String birth, String other) {
+            return Objects.requireNonNull(earlier.get(birth)).contains(other);
+        }
     }
 
     @Test

@@ -23,6 +23,7 @@ final class OpenMutantsTest {
                     branchesThatMergeEqualKeysGetOneNodeWithTheRelationshipsOfBoth | columns.open.OpenWriter | identity.isEmpty() && isMerged | false
                     equalChildrenOfDifferentParentsStayTwoNodes | cypher.update.Creation | isMerge && relationships.isEmpty() | isMerge
                     nodeThatTakesTheFormerKeyOfADeletedOneIsNotTakenForIt | columns.open.OpenWriter | < 0 && !graph.pending().editor().isRetired(id) | < 0
+                    entityThatSeveralBranchesCreatedStaysOneInLaterMerges | graph.merge.Incarnations | if (seen.add(joined)) | if (false)
                     labelsAreFlagsAndPropertiesMergeByName | graph.merge.value.OpenMerge | !base.contains(label) | true
                     labelsAreFlagsAndPropertiesMergeByName | graph.merge.ThreeWayMerge | return rowMapper.of(row.ref()).isOpen() | return false
                     constraintOfOneBranchFindsTheDuplicatesOfBoth | graph.migration.MergeSchemas | !missing.isEmpty() | false

@@ -40,6 +40,16 @@ public final class ChangeViews {
         if (row.before().isPresent() && row.after().isPresent()) {
             addOfRow("labels", row, ChangedRow.State::label, fields);
             addOfRow("identity", row, state -> ValueTexts.of(state.unique()), fields);
+            if (row.isReplaced()) {
+                fields.add(
+                        new Field(
+                                "entity",
+                                "row",
+                                Optional.of("deleted"),
+                                Optional.of("created again"),
+                                Optional.empty(),
+                                Optional.empty()));
+            }
         }
         row.differing()
                 .forEach(name ->

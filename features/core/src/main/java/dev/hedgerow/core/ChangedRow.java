@@ -40,7 +40,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 OpenRow row = OpenRow.of(values);
                 return new State(
                         row.labels(),
-                        row.identity().stream()
+                        OpenRow.incarnated(row.identity(), "").stream()
                                 .map(part -> part.startsWith(".") ? part.substring(1) : part)
                                 .toList(),
                         row.properties());
@@ -107,6 +107,30 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                                     case EntityKey.EdgeKey edge ->
                                             List.of(edge.from(), edge.to(), edge.key());
                                 }));
+    }
+
+    /** Whether an open graph's entity was deleted, and another one has got its id. */
+    boolean isReplaced() {
+        return change.kind() == Change.Kind.UPDATED
+                && switch (change) {
+                    case Change.OfNode node ->
+                            differ(
+                                    node.before().flatMap(RowViews::open),
+                                    node.after().flatMap(RowViews::open));
+                    case Change.OfEdge edge ->
+                            differ(
+                                    edge.before().flatMap(RowViews::open),
+                                    edge.after().flatMap(RowViews::open));
+                };
+    }
+
+    private static boolean differ(Optional<OpenRow> one, Optional<OpenRow> other) {
+        return Stream.concat(one.stream(), other.stream())
+                        .map(row -> OpenRow.incarnation(row.identity()))
+                        .filter(each -> !each.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     State last() {

@@ -237,10 +237,10 @@ public final class AutomaticMerges {
                 GraphViews.counts(effect.counts()).values().stream()
                         .mapToLong(each -> each.inserted() + each.updated() + each.deleted())
                         .sum();
-        // a row can retire one id, which is not counted again
+        // a row can retire one id or record a join in two, which are not counted again
         var amount =
                 new Amount(
-                        Math.max(rows, effect.counts().total() - rows),
+                        Math.max(rows, (effect.counts().total() - rows) / 2),
                         types.values().stream().mapToLong(Counts.OfType::deleted).sum());
         requireWithin(amount, rule.perReview(), "by it");
         return amount;

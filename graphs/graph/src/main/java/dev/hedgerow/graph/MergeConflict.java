@@ -51,9 +51,10 @@ public record MergeConflict(
          */
         DUPLICATE,
         /**
-         * In an open graph, each has created an entity with this derived id, and one of them has
-         * lost the identity since. Only a resolution that names it applies, and makes them one
-         * entity, with the relationships of both. To keep both, a commit on the merged branch gives
+         * In an open graph, a derived id names another entity on each side, and a change of one
+         * would reach the other: one side has deleted the entity and created it again, or both have
+         * created it and one has lost the identity since. Only a resolution that names it applies,
+         * also to the relationships of a node. To keep both, a commit on the merged branch gives
          * its entity another id.
          */
         ID_COLLISION

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.Violation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -36,9 +37,12 @@ import org.jspecify.annotations.Nullable;
  * change later, the entity keeps its id and the id is retired: it is never derived again, because a
  * merge would take the new entity for the old one.
  *
+ * <p>The id of a deleted entity is derived again. Each creation therefore adds a random
+ * <i>incarnation</i> to the identity, by which a merge tells the two entities apart.
+ *
  * @param labels in the order of their addition; for a relationship, its type
- * @param identity what the id was derived from: {@code :Label} and {@code .property}, sorted. Empty
- *     for a random id.
+ * @param identity what the id was derived from: {@code :Label} and {@code .property}, sorted, after
+ *     {@code #incarnation}. Empty for a random id.
  */
 public record OpenRow(
         UUID id, List<String> labels, List<String> identity, OpenValues.ByName properties) {
@@ -54,6 +58,7 @@ public record OpenRow(
 
     public static final int LABELS_MAX = 64;
 
+    private static final String INCARNATION = "#";
     private static final int CAPTION_MAX = 3;
     private static final int CAPTION_CHARACTERS = 60;
     private static final Pattern UUID_TEXT =
@@ -138,7 +143,7 @@ public record OpenRow(
     /** The present values of the identity, in a canonical text. */
     public String identityText() {
         var text = new StringBuilder();
-        for (String part : identity) {
+        for (String part : incarnated(identity, "")) {
             String name = part.substring(Math.min(1, part.length()));
             Object value =
                     part.startsWith(":") ? (Object) labels.contains(name) : properties.get(name);
@@ -149,9 +154,31 @@ public record OpenRow(
         return text.toString();
     }
 
-    /** The retired id that records that an id has named two entities, which were then separated. */
-    public static UUID collisionMark(UUID id) {
-        return new UUID(~id.getMostSignificantBits(), ~id.getLeastSignificantBits());
+    /** The part of an identity that is its incarnation; empty if it has none. */
+    public static String incarnation(List<String> identity) {
+        for (String part : identity) {
+            if (part.startsWith(INCARNATION)) {
+                return part;
+            }
+        }
+        return "";
+    }
+
+    /** An incarnation of 62 random bits. */
+    public static String newIncarnation(Ids ids) {
+        return INCARNATION
+                + Long.toString(
+                        ids.uuid().getLeastSignificantBits() & Long.MAX_VALUE, Character.MAX_RADIX);
+    }
+
+    /** An identity with another {@link #incarnation}. */
+    public static List<String> incarnated(List<String> identity, String incarnation) {
+        var parts = new ArrayList<>(identity);
+        parts.removeIf(part -> part.startsWith(INCARNATION));
+        if (!parts.isEmpty() && !incarnation.isEmpty()) {
+            parts.addFirst(incarnation);
+        }
+        return parts;
     }
 
     /** Whether the id must be retired when the row changes to this one. */
@@ -169,7 +196,14 @@ public record OpenRow(
          */
         public static final int ATTEMPTS = 4;
 
+        private static final int VERSION = 8;
+
         private final Mac mac;
+
+        /** Whether an id has the form of a derived one. */
+        public static boolean isDerived(UUID id) {
+            return id.version() == VERSION;
+        }
 
         public DerivedIds(Schema schema) {
             try {
@@ -218,7 +252,7 @@ public record OpenRow(
         problemOfNames(labels, properties.names())
                 .ifPresent(problem -> violations.add(new Violation(place, problem)));
         if (!identity.isEmpty()
-                && !identity.stream()
+                && !incarnated(identity, "").stream()
                         .allMatch(part -> part.startsWith(":") || part.startsWith("."))) {
             violations.add(
                     new Violation(

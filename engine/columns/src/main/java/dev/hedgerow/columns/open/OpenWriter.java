@@ -30,6 +30,10 @@ final class OpenWriter implements GraphWriter {
     private final Map<Boolean, List<LabelRule>> constraints;
     private final WrittenEntities written = new WrittenEntities();
     private OpenRow.@Nullable DerivedIds derived;
+
+    /** One for all entities of a statement, so that the column of identities has few values. */
+    private @Nullable String incarnation;
+
     private Runnable check = () -> {};
     private boolean assigns = true;
 
@@ -47,6 +51,7 @@ final class OpenWriter implements GraphWriter {
     @Override
     public void begin(Runnable checkDeadline) {
         check = checkDeadline;
+        incarnation = null;
     }
 
     void check() {
@@ -225,7 +230,7 @@ final class OpenWriter implements GraphWriter {
         OpenEntity identified =
                 id == null
                         ? entity.identified(ids.uuid(), List.of())
-                        : entity.identified(id, identity);
+                        : entity.identified(id, OpenRow.incarnated(identity, incarnation()));
         table(isNode).set((int) number, identified);
         written.put(isNode, (int) number, null, identified);
         return identified.knownId();
@@ -239,6 +244,13 @@ final class OpenWriter implements GraphWriter {
         return entity.source() < 0
                 ? List.of()
                 : List.of(id(true, entity.source()), id(true, entity.target()));
+    }
+
+    private String incarnation() {
+        if (incarnation == null) {
+            incarnation = OpenRow.newIncarnation(ids);
+        }
+        return incarnation;
     }
 
     private OpenRow.DerivedIds derived() {

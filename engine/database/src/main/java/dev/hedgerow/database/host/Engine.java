@@ -15,7 +15,6 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.OperationsRunner;
@@ -226,7 +225,6 @@ public final class Engine {
     /** Merges the duplicates of a branch with their counterparts in another one, as one commit. */
     public WriteOutcome.Committed unify(
             String account, Graph graph, String into, WriteRequest request) {
-        return charged(
-                account, () -> Unification.commit(graph, into, request, new Ids(environment)));
+        return charged(account, () -> Unification.commit(graph, into, request));
     }
 }

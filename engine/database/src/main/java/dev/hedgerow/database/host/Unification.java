@@ -19,10 +19,12 @@ import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.EdgeType;
+import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Values;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * The rows that resolve the duplicates of a merge, as a commit on the merged branch: its node takes
  * the id of the target branch's node, with its labels, properties and relationships. Afterwards
  * both branches have created one entity, and the merge joins it name by name. An entity whose id
- * collides gets a random one, so that the merge keeps both.
+ * collides gets a new one, so that the merge keeps both.
  */
 final class Unification {
     /** No further duplicate is taken once so many relationships move. */
@@ -50,21 +52,24 @@ final class Unification {
     private final GraphView view;
     private final CommitTimestamp head;
     private final EdgeType relationships;
-    private final Ids ids;
+    private final Schema targetSchema;
 
     /** The new id of each node that moves. */
     private final Map<Object, UUID> moved = new HashMap<>();
 
+    /** The nodes among them whose ids collide. */
+    private final Set<Object> separate = new HashSet<>();
+
     private final Set<UUID> targets = new HashSet<>();
 
-    /** A duplicate that cannot be unified, for the message. */
+    /** Why a conflict cannot be unified. */
     private Optional<String> refused = Optional.empty();
 
     private final Map<EntityKey, Edge> edges = new LinkedHashMap<>();
     private final List<Row> rows = new ArrayList<>();
 
-    private Unification(GraphView view, CommitTimestamp head, Ids ids) {
-        this.ids = ids;
+    private Unification(GraphView view, CommitTimestamp head, Schema targetSchema) {
+        this.targetSchema = targetSchema;
         this.head = head;
         this.view = view;
         this.relationships = view.schema().edges().getFirst();
@@ -76,17 +81,13 @@ final class Unification {
      * @param request of the merged branch; its rows are ignored
      * @return without counts if there are none
      */
-    public static WriteOutcome.Committed commit(
-            Graph graph, String into, WriteRequest request, Ids ids) {
+    public static WriteOutcome.Committed commit(Graph graph, String into, WriteRequest request) {
         String act = "unify with " + into;
         return request.idempotencyKey()
                 .flatMap(key -> graph.replay(key, request.branch(), act))
                 .orElseGet(() -> {
                     Unification found =
-                            of(
-                                    graph,
-                                    MergeRequest.of(request.branch(), into, request.actor()),
-                                    ids);
+                            of(graph, MergeRequest.of(request.branch(), into, request.actor()));
                     var reads =
                             new Statement.ReadSet(
                                     found.head, Set.of(), List.of(), List.of(), List.of());
@@ -110,9 +111,9 @@ final class Unification {
      * others are found again.
      *
      * @throws HedgerowException INVALID_REQUEST for a graph with a schema; MERGE_CONFLICT if only
-     *     duplicates remain whose nodes are not new
+     *     conflicts remain that cannot be unified
      */
-    private static Unification of(Graph graph, MergeRequest merge, Ids ids) {
+    private static Unification of(Graph graph, MergeRequest merge) {
         if (!graph.schema(merge.from()).isOpen()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
@@ -131,16 +132,13 @@ final class Unification {
                                     after));
             try (GraphView view = graph.view(new ViewAddress.AtCommit(preview.from()));
                     GraphView target = graph.view(new ViewAddress.AtCommit(preview.into()))) {
-                var found = new Unification(view, preview.from(), ids);
+                var found = new Unification(view, preview.from(), target.schema());
                 found.move(preview.conflicts(), target);
                 refused = refused.or(() -> found.refused);
                 if (!found.rows.isEmpty()
                         || preview.conflicts().size() < MergeConflict.LISTED_MAX) {
                     if (found.rows.isEmpty() && refused.isPresent()) {
-                        throw HedgerowException.of(
-                                Failure.MERGE_CONFLICT,
-                                "One node of the duplicate %s exists on both branches, so they are two entities and were not unified: change or delete one of them"
-                                        .formatted(refused.get()));
+                        throw HedgerowException.of(Failure.MERGE_CONFLICT, refused.get());
                     }
                     return found;
                 }
@@ -152,15 +150,16 @@ final class Unification {
     private void move(List<MergeConflict> conflicts, GraphView target) {
         var colliding = new ArrayList<Edge>();
         for (MergeConflict each : conflicts) {
-            // an entity of the merge base cannot move: that would be its deletion
-            if (each.kind() == MergeConflict.Kind.ID_COLLISION && each.base().value() == null) {
-                UUID mark = OpenRow.collisionMark(each.row().orElseThrow().id());
-                rows.add(node(RowOperation.UPSERT, OpenRow.RETIRED, Map.of("id", mark)));
-                if (each.theirs().value() instanceof Edge edge) {
+            if (each.kind() == MergeConflict.Kind.ID_COLLISION) {
+                OpenRow our = each.row().orElseThrow();
+                if (each.theirs().value() instanceof Edge edge
+                        && canKeepBoth(edge.type(), our, OpenRow.of(edge.values()))) {
                     colliding.add(edge);
                 } else if (each.theirs().value() instanceof Node node
-                        && edges.size() < RELATIONSHIPS_MAX) {
-                    move(node, ids.uuid(), List.of());
+                        && edges.size() < RELATIONSHIPS_MAX
+                        && canKeepBoth(node.type(), our, OpenRow.of(node.values()))) {
+                    separate.add(node.key().getFirst());
+                    move(node, separated(OpenRow.of(node.values()), List.of()), List.of());
                 }
             } else if (each.kind() == MergeConflict.Kind.DUPLICATE
                     && edges.size() < RELATIONSHIPS_MAX
@@ -168,7 +167,12 @@ final class Unification {
                     && each.theirs().value() instanceof Node theirs) {
                 // its move would look like a change of one side, and win without a conflict
                 if (view.node(ours.entity()).or(() -> target.node(theirs.entity())).isPresent()) {
-                    refused = each.row().map(OpenRow::caption);
+                    refused =
+                            each.row()
+                                    .map(OpenRow::caption)
+                                    .map(
+                                            "One node of the duplicate %s exists on both branches, so they are two entities and were not unified: change or delete one of them"
+                                                    ::formatted);
                 } else {
                     OpenRow our = OpenRow.of(ours.values());
                     move(theirs, our.id(), our.identity());
@@ -188,7 +192,7 @@ final class Unification {
                                 values));
                 values.putAll(edge.properties());
                 values.remove("identity");
-                values.put("id", ids.uuid());
+                values.put("id", separated(OpenRow.of(edge.values()), List.of()));
                 rows.add(
                         edge(
                                 RowOperation.INSERT,
@@ -198,6 +202,37 @@ final class Unification {
             }
         }
         moveRelationships();
+    }
+
+    /**
+     * With equal unique values, the two would be a duplicate, and the next round would fuse them.
+     */
+    private boolean canKeepBoth(EntityType type, OpenRow our, OpenRow their) {
+        boolean isUnique =
+                Stream.of(type, targetSchema.find(type.number()).orElseThrow())
+                        .flatMap(each -> OpenRow.constraints(each).stream())
+                        .filter(rule -> rule.kind().isUnique())
+                        .anyMatch(rule ->
+                                rule.values(our).isPresent()
+                                        && rule.values(our).equals(rule.values(their)));
+        if (isUnique) {
+            refused =
+                    Optional.of(
+                            "%s is another entity on each branch, and a uniqueness constraint allows only one: resolve its id collision by name, or change the unique values of one"
+                                    .formatted(our.caption()));
+        }
+        return !isUnique;
+    }
+
+    /**
+     * The new id of an entity. Forks of a branch compute the same one, so they keep sharing the
+     * entity.
+     *
+     * @param ends the new ones of a relationship that moves with a node
+     */
+    private static UUID separated(OpenRow row, List<UUID> ends) {
+        String name = row.id() + OpenRow.incarnation(row.identity()) + ends;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 
     private void move(Node node, UUID target, List<String> identity) {
@@ -239,6 +274,10 @@ final class Unification {
             values.remove("id");
             if (!identities.add(List.of(ends, OpenRow.of(edge.values()).identityText()))) {
                 values.remove("identity");
+            }
+            if (Stream.of(edge.from(), edge.to()).anyMatch(end -> separate.contains(end.getFirst()))
+                    && values.get("identity") == null) {
+                values.put("id", separated(OpenRow.of(edge.values()), ends));
             }
             rows.add(edge(RowOperation.INSERT, ends.getFirst(), ends.getLast(), values));
         }

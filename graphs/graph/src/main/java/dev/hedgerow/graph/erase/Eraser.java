@@ -73,7 +73,7 @@ public final class Eraser {
         // a retired id is a hash of the values that the node once had
         List<NodeRef> nodes =
                 isOpen && rows.key(node).key().getFirst() instanceof UUID own
-                        ? List.of(node, rows.retired(own), rows.retired(OpenRow.collisionMark(own)))
+                        ? List.of(node, rows.retired(own))
                         : List.of(node);
         String description = isOpen ? "a node" : "a node of " + key.type();
         return plan(

@@ -56,7 +56,8 @@ public final class Differences {
                         }
                         touched.add(ref);
                         History.refuseTooMany(touched);
-                        change(ref, side(from, before, ref), side(to, after, ref))
+                        Side old = side(from, before, ref);
+                        change(ref, old, side(to, after, ref).aligned(ref, old))
                                 .ifPresent(change -> {
                                     tally.add(change.key().type(), change.kind());
                                     RowMapper rows = namer(ref, before, after);
@@ -100,7 +101,22 @@ public final class Differences {
 
     /** The row on one side; without an entry if it does not exist there. */
     private record Side(
-            RowMapper rows, Optional<Entry> entry, @Nullable Map<Integer, Object> values) {}
+            RowMapper rows, Optional<Entry> entry, @Nullable Map<Integer, Object> values) {
+        /** Branches that have created one entity have two incarnations, which no query can see. */
+        Side aligned(Ref ref, Side other) {
+            Map<Integer, Object> aligned =
+                    values != null && rows.of(ref).isOpen()
+                            ? Incarnations.as(other.values(), values)
+                            : null;
+            return aligned == null || aligned.equals(values)
+                    ? this
+                    : new Side(
+                            rows,
+                            entry.map(old ->
+                                    new Entry(old.key(), rows.encode(ref, aligned), old.stamp())),
+                            aligned);
+        }
+    }
 
     private static Side side(BranchSnapshot open, RowMapper rowMapper, Ref ref) {
         if (rowMapper.schema().find(ref.type()).isEmpty()) {

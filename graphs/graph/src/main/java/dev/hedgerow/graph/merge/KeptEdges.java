@@ -48,6 +48,7 @@ final class KeptEdges {
     void of(NodeRef kept, BiConsumer<EdgeRef, Map<Integer, Object>> edges) {
         var _ =
                 anyEdge(
+                        sides,
                         survivor(sides.versions(kept)),
                         kept,
                         edge -> {
@@ -80,10 +81,12 @@ final class KeptEdges {
 
     /** Whether an edge of the target branch prevents the deletion of the node. */
     private boolean isHeld(NodeRef node) {
-        return anyEdge(sides.ours(), node, edge -> threeWayMerge.exists(sides.versions(edge)));
+        return anyEdge(
+                sides, sides.ours(), node, edge -> threeWayMerge.exists(sides.versions(edge)));
     }
 
-    private boolean anyEdge(BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
+    static boolean anyEdge(
+            MergeSides sides, BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
         for (EdgeType type : sides.rows().schema().edges()) {
             boolean leaves = type.from().number() == node.type();
             if (leaves) {
@@ -117,6 +120,7 @@ final class KeptEdges {
         var count = new int[1];
         boolean more =
                 anyEdge(
+                        sides,
                         survivor(each.row()),
                         (NodeRef) each.row().ref(),
                         _ -> ++count[0] > COUNTED_MAX);

@@ -54,7 +54,10 @@ final class MergeDecisions implements AutoCloseable {
     /** Nodes that a resolution keeps against a deletion. */
     private final SortedRecords keptNodes;
 
-    /** The edges of kept nodes. They replace merged rows; an empty value cancels a deletion. */
+    /**
+     * The joins of {@link Incarnations}, and the edges of kept nodes. They replace merged rows; an
+     * empty value cancels a deletion.
+     */
     private final SortedRecords keptRows;
 
     private final SortedRecords keptTargets;
@@ -80,7 +83,14 @@ final class MergeDecisions implements AutoCloseable {
     /** Processes every row that has changed on the merged branch. Returns their number. */
     long decide(LoadedTypes types, KeptEdges ends, Violations violations) {
         try (var changed = new ExternalSorter(limits.folder(), limits.partBytes());
-                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes())) {
+                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes());
+                var joins = new ExternalSorter(limits.folder(), limits.partBytes())) {
+            threeWayMerge.onJoin(join ->
+                    joins.add(
+                            LoadedRow.key(join),
+                            LoadedRow.value(
+                                    Change.Kind.INSERTED,
+                                    sides.rows().encode(join, Incarnations.row(join)))));
             Consumer<Ref> add =
                     ref -> {
                         if (sides.rows().schema().find(ref.type()).isPresent()) {
@@ -103,8 +113,22 @@ final class MergeDecisions implements AutoCloseable {
                 decide(type, cursor, byTarget, row -> hasEnds(row, ends, violations));
             }
             copy(byTarget, types, LoadedType::number, targets);
+            keepJoins(types, new PeekingCursor(joins.sorted()));
         }
         return seen;
+    }
+
+    private void keepJoins(LoadedTypes types, PeekingCursor joins) {
+        for (LoadedType type : types.nodes()) {
+            byte[] last = {};
+            for (var next = joins.peek(type.head()); next != null; next = joins.peek(type.head())) {
+                joins.skip();
+                if (!Arrays.equals(next.key(), last)) {
+                    keptRows.add(type.type(), next.key(), next.value());
+                }
+                last = next.key();
+            }
+        }
     }
 
     private MergeSchemas schemas() {
@@ -209,20 +233,24 @@ final class MergeDecisions implements AutoCloseable {
             Ref ref = row.ref();
             Optional<Entry> stored = get(ours, row);
             var versions =
-                    new RowVersions(
-                            ref,
-                            sides.base()
-                                    .read(state ->
-                                            values(
-                                                    state,
-                                                    ref,
-                                                    get(
-                                                            bases.computeIfAbsent(
-                                                                    state,
-                                                                    key -> lookup(key, type)),
-                                                            row))),
-                            values(sides.ours(), ref, stored),
-                            values(sides.theirs(), ref, get(theirs, row)));
+                    sides.states()
+                            .versions(
+                                    ref,
+                                    sides.base()
+                                            .read(state ->
+                                                    values(
+                                                            state,
+                                                            ref,
+                                                            get(
+                                                                    bases.computeIfAbsent(
+                                                                            state,
+                                                                            key ->
+                                                                                    lookup(
+                                                                                            key,
+                                                                                            type)),
+                                                                    row))),
+                                    values(sides.ours(), ref, stored),
+                                    values(sides.theirs(), ref, get(theirs, row)));
             Map<Integer, Object> after = threeWayMerge.merge(versions);
             if (after != null
                     && stored.isPresent()

@@ -13,6 +13,7 @@ import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.graph.write.ChangeSetReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ public final class MergePlan {
     /** The reason of a conflict: an end of an edge that was added there is missing. */
     static final String END_LOST = "it was added there, and one of its ends was deleted here";
 
+    private final MergeSides sides;
     private final MergeBase.State base;
     private final BranchOverlay theirs;
     private final ChangeSet changeSet;
@@ -44,6 +46,7 @@ public final class MergePlan {
             ChangeSetReader ours,
             ThreeWayMerge threeWayMerge,
             long bytesMax) {
+        this.sides = sides;
         this.base = sides.base();
         this.theirs = sides.theirs();
         this.keptEdges = new KeptEdges(sides, threeWayMerge);
@@ -71,6 +74,8 @@ public final class MergePlan {
         if (schemas.readsWholeTypes()) {
             throw new TooLarge();
         }
+        var joins = new LinkedHashSet<NodeRef>();
+        threeWayMerge.onJoin(joins::add);
         for (Ref ref : changed) {
             if (rowMapper.schema().find(ref.type()).isEmpty()) {
                 continue;
@@ -79,13 +84,17 @@ public final class MergePlan {
             StagedEntity entry = ours.take(ref, LoadedRow.MERGE_PLACE);
             take(Sizes.of(entry.before()));
             var row =
-                    new RowVersions(
+                    sides.versions(
                             ref,
                             base.read(branchOverlay -> read(branchOverlay, ref)),
                             entry.before(),
                             read(theirs, ref));
             versions.put(ref, row);
             changeSet.set(entry, threeWayMerge.merge(row));
+        }
+        for (NodeRef join : joins) {
+            take(Sizes.of(join.tuple()));
+            changeSet.set(ours.take(join, LoadedRow.MERGE_PLACE), Incarnations.row(join));
         }
         var goneWithEdges = new ArrayList<NodeRef>();
         for (StagedEntity entry : List.copyOf(changeSet.all())) {

@@ -266,9 +266,9 @@ sealed interface MergeSource {
 
         @Override
         public Optional<Predicate<Ref>> inherited() {
-            return request.source() == Source.CHERRY_PICK
-                    ? Optional.of(this::isInherited)
-                    : Optional.empty();
+            // a reverted commit is in the history of the target, so no creation is concurrent
+            return Optional.of(
+                    request.source() == Source.CHERRY_PICK ? this::isInherited : _ -> true);
         }
 
         /** Without the merge base, the row is a conflict. */
@@ -290,7 +290,7 @@ sealed interface MergeSource {
                 if (e.failure() != Failure.HISTORY_GONE) {
                     throw e;
                 }
-                return false;
+                return true;
             }
         }
 

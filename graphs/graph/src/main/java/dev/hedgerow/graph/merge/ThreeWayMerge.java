@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,8 @@ final class ThreeWayMerge {
     private final Schema target;
     private final Violations violations;
     private final Conflicts conflicts;
+    private final Collisions collisions;
+    private Consumer<Ref.NodeRef> joins = _ -> {};
 
     /**
      * The merge policies of the target branch apply, so that the merged branch cannot resolve its
@@ -70,6 +73,12 @@ final class ThreeWayMerge {
 
         this.violations = violations;
         this.conflicts = new Conflicts(rowMapper, request, violations, listing);
+        this.collisions = new Collisions(sides, conflicts.isOfBranches(), this::settleCollision);
+    }
+
+    /** Passes on the rows of {@code RetiredId} that the merge must insert. Rows can repeat. */
+    void onJoin(Consumer<Ref.NodeRef> rows) {
+        joins = rows;
     }
 
     Conflicts conflicts() {
@@ -123,15 +132,15 @@ final class ThreeWayMerge {
         var base = row.base();
         var ours = row.ours();
         var theirs = row.theirs();
-        // two entities can be new and have equal values
-        if (Objects.equals(theirs, base) || (base != null && Objects.equals(theirs, ours))) {
+        if (Objects.equals(theirs, base)
+                || (ours == null && theirs == null)
+                || !collisions.accept(row)) {
             return ours;
         }
-        boolean collides = sides.collides(row);
-        if (collides
-                && !(wholeRow(row, MergeConflict.Kind.ID_COLLISION, collision(row))
-                        instanceof Resolution.Theirs)) {
-            return ours;
+        if (!row.areTwo()) {
+            join(row);
+        } else if (base != null && row.joins().isEmpty()) {
+            return theirs;
         }
         if (Objects.equals(ours, base) || Objects.equals(ours, theirs)) {
             return theirs;
@@ -148,19 +157,25 @@ final class ThreeWayMerge {
             };
         }
         return rowMapper.of(row.ref()).isOpen()
-                ? byName(row, ours, theirs, collides)
+                ? byName(row, ours, theirs, row.areTwo())
                 : properties(row, ours, theirs);
     }
 
-    private String collision(RowVersions row) {
-        return (row.ours() == null || row.ours().equals(row.base())
-                        ? "an end of it is"
-                        : "its id names")
-                + " perhaps another entity on each side: it was derived from values that have changed since. "
-                + (conflicts.isOfBranches() && row.base() == null
-                        ? "'hedgerow branch unify' keeps both. "
-                        : "")
-                + "If they are one entity, as after a cherry-pick, choose theirs";
+    private boolean settleCollision(RowVersions row, String problem) {
+        boolean takesTheirs =
+                wholeRow(row, MergeConflict.Kind.ID_COLLISION, problem)
+                        instanceof Resolution.Theirs;
+        if (takesTheirs) {
+            join(row);
+        }
+        return takesTheirs;
+    }
+
+    private void join(RowVersions row) {
+        row.joins().stream()
+                .map(rowMapper::retired)
+                .filter(each -> !MergeSides.has(sides.ours(), each))
+                .forEach(joins);
     }
 
     private Map<Integer, Object> properties(

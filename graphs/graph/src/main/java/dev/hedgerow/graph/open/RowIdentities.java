@@ -16,14 +16,17 @@ import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +36,17 @@ import org.jspecify.annotations.Nullable;
 public final class RowIdentities {
     private static final String ID = "id";
 
+    /** More rows than a transaction has. A bulk load cannot both delete and create one id. */
+    private static final int DELETED_MAX = 100_000;
+
     private final GraphContext context;
     private final String branch;
     private final RowMapper rows;
+    private final String incarnation;
+
+    /** A later row with one of these ids is a new entity, although the head has the old one. */
+    private final Set<String> deleted = new HashSet<>();
+
     private OpenRow.@Nullable DerivedIds derived;
     private boolean isEmpty;
 
@@ -43,6 +54,10 @@ public final class RowIdentities {
         this.context = context;
         this.branch = branch;
         this.rows = rows;
+        incarnation =
+                rows.schema().isOpen()
+                        ? OpenRow.newIncarnation(new Ids(context.environment()))
+                        : "";
     }
 
     /**
@@ -92,6 +107,9 @@ public final class RowIdentities {
             Optional<String> id,
             Map<String, @Nullable Object> values,
             List<List<Object>> ends) {
+        if (op == RowOperation.DELETE && deleted.size() < DELETED_MAX) {
+            deleted.add(id.orElse(String.valueOf(values.get(ID))).toLowerCase(Locale.ROOT));
+        }
         if (values.get(ID) != null
                 || (id.isEmpty() && (op == RowOperation.UPDATE || op == RowOperation.DELETE))) {
             return values;
@@ -119,7 +137,9 @@ public final class RowIdentities {
                 new OpenRow(
                         row.id(),
                         row.labels(),
-                        unique.isEmpty() ? row.identity().stream().sorted().toList() : unique,
+                        unique.isEmpty()
+                                ? OpenRow.incarnated(row.identity(), "").stream().sorted().toList()
+                                : unique,
                         row.properties());
         var nodes = new ArrayList<UUID>();
         for (List<Object> end : ends) {
@@ -131,27 +151,63 @@ public final class RowIdentities {
         if (nodes.size() < ends.size()) {
             return Optional.empty();
         }
-        return IntStream.range(0, named.identity().isEmpty() ? 0 : OpenRow.DerivedIds.ATTEMPTS)
-                .mapToObj(attempt -> derived().of(named, nodes, attempt))
-                .filter(id -> isEmpty || read(head -> isUsable(head, type, id, nodes, named)))
-                .findFirst()
-                .map(id -> new OpenRow(id, named.labels(), named.identity(), named.properties()));
+        // unify moves a relationship to other ends, where it is still the same entity
+        String given = OpenRow.incarnation(row.identity());
+        for (int attempt = 0;
+                attempt < OpenRow.DerivedIds.ATTEMPTS && !named.identity().isEmpty();
+                attempt++) {
+            UUID id = derived().of(named, nodes, attempt);
+            String fresh = given.isEmpty() ? incarnation : given;
+            Optional<String> own =
+                    isEmpty
+                            ? Optional.of(fresh)
+                            : read(head ->
+                                    incarnation(
+                                            head, ref(type, id, nodes, named), id, named, fresh));
+            if (own.isPresent()) {
+                return Optional.of(
+                        new OpenRow(
+                                id,
+                                named.labels(),
+                                OpenRow.incarnated(named.identity(), own.get()),
+                                named.properties()));
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Whether an id is free, or belongs to the entity with this identity. */
-    private boolean isUsable(
-            BranchOverlay head, EntityType type, UUID id, List<UUID> ends, OpenRow row) {
-        Ref ref =
-                ends.isEmpty()
-                        ? new Ref.NodeRef(type.number(), Tuple.of(id))
-                        : new Ref.EdgeRef(
-                                type.number(),
-                                Tuple.of(ends.getFirst()),
-                                Tuple.of(ends.getLast()),
-                                Tuple.of(row.type(), id));
-        return head.get(space -> space.row(ref))
-                .map(entry -> !row.losesIdentityTo(OpenRow.of(rows.of(type).decode(entry.value()))))
-                .orElseGet(() -> head.get(space -> space.row(rows.retired(id))).isEmpty());
+    private static Ref ref(EntityType type, UUID id, List<UUID> ends, OpenRow row) {
+        return ends.isEmpty()
+                ? new Ref.NodeRef(type.number(), Tuple.of(id))
+                : new Ref.EdgeRef(
+                        type.number(),
+                        Tuple.of(ends.getFirst()),
+                        Tuple.of(ends.getLast()),
+                        Tuple.of(row.type(), id));
+    }
+
+    /**
+     * The incarnation of a row under an id; empty unless the id is free, or belongs to the entity
+     * with this identity.
+     */
+    private Optional<String> incarnation(
+            BranchOverlay head, Ref ref, UUID id, OpenRow row, String fresh) {
+        Optional<OpenRow> stored =
+                head.get(space -> space.row(ref))
+                        .map(entry -> OpenRow.of(rows.of(ref).decode(entry.value())));
+        if (stored.isEmpty()) {
+            return Optional.of(fresh)
+                    .filter(_ -> head.get(space -> space.row(rows.retired(id))).isEmpty());
+        }
+        // the deletion of a node also deletes its relationships
+        boolean isDeleted =
+                deleted.contains(id.toString())
+                        || (ref instanceof Ref.EdgeRef edge
+                                && Stream.of(edge.from(), edge.to())
+                                        .anyMatch(end ->
+                                                deleted.contains(String.valueOf(end.get(0)))));
+        return stored.filter(old -> !row.losesIdentityTo(old))
+                .map(old -> isDeleted ? fresh : OpenRow.incarnation(old.identity()));
     }
 
     private OpenRow.DerivedIds derived() {
@@ -164,9 +220,9 @@ public final class RowIdentities {
         return derived;
     }
 
-    private boolean read(Predicate<BranchOverlay> test) {
+    private <T> T read(Function<BranchOverlay, T> reading) {
         try (var head = BranchSnapshot.open(context, new ViewAddress.Head(branch))) {
-            return test.test(head.layers());
+            return reading.apply(head.layers());
         }
     }
 }

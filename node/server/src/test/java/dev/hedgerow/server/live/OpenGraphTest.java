@@ -101,6 +101,7 @@ final class OpenGraphTest {
             assertThat(server.post(GRAPH + "/merge", Map.of("from", "dev")).body())
                     .contains("id-collision", "branch unify");
             ok(server.post(GRAPH + "/branches", Map.of("name", "older", "from", "dev")));
+            ok(server.post(GRAPH + "/branches", Map.of("name", "oldest", "from", "dev")));
             rows(server, "older", "MATCH (o:Order) SET o.paid = true");
             rows(server, "main", "MATCH (o:Order) SET o.gift = true");
 
@@ -124,6 +125,40 @@ final class OpenGraphTest {
             assertThat(server.post(GRAPH + "/merge", Map.of("from", "older")).body())
                     .as("a fork from before the new ids")
                     .contains("id-collision");
+            rows(server, "oldest", "MATCH (o:Order) CREATE (o)-[:HAS]->(:Item {of: 'oldest'})");
+            assertThat(server.post(GRAPH + "/merge", Map.of("from", "oldest")).body())
+                    .as("a fork that only adds a relationship")
+                    .contains("id-collision");
+
+            ok(server.post(GRAPH + "/merge/unify", Map.of("from", "oldest")));
+            ok(server.post(GRAPH + "/merge", Map.of("from", "oldest")));
+
+            assertThat(
+                            text(
+                                    rows(
+                                            server,
+                                            "main",
+                                            "MATCH (o:Order)-->(i) WITH o, i ORDER BY i.of WITH o, collect(i.of) AS items RETURN items ORDER BY items")))
+                    .isEqualTo("[[[dev,oldest]],[[main]]]");
+            assertThat(rows(server, "main", "MATCH ()-[r:OWES]->() RETURN r")).hasSize(2);
+        }
+    }
+
+    @Test
+    void entityThatIsCreatedAgainIsShownAndNotUnifiedWithTheDeletedOne() throws IOException {
+        try (var server = started(UNIQUE)) {
+            rows(server, "main", "CREATE (:P {mail: 'a', at: 1})");
+            rows(server, "dev", "CREATE (:P {mail: 'a', at: 1})");
+            assertThat(ok(server.get(GRAPH + "/diff?from=main&to=dev")).get("changes")).isEmpty();
+            ok(server.post(GRAPH + "/merge", Map.of("from", "dev")));
+            rows(server, "dev", "MATCH (p:P) DELETE p CREATE (:P {mail: 'a', at: 1})");
+
+            assertThat(server.post(GRAPH + "/merge/preview", Map.of("from", "dev")).body())
+                    .contains("created again");
+
+            rows(server, "main", "MATCH (p:P) SET p.secret = 1");
+            assertThat(server.post(GRAPH + "/merge/unify", Map.of("from", "dev")).body())
+                    .contains("a uniqueness constraint allows only one");
         }
     }
 

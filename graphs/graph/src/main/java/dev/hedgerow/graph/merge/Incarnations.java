@@ -1,0 +1,202 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.load.JoinedRow;
+import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.TypeRowCodec;
+import dev.hedgerow.schema.OpenRow;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader.Entry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which versions of an open graph's row are one entity (decision 0112).
+ *
+ * <p>Equal derived ids do not say so: the entity can have been deleted and created again. Equal
+ * incarnations do. Entities that two branches have created concurrently with one identity are
+ * <i>joined</i>: the target keeps its row, and the merge records the pair of incarnations in two
+ * rows of {@code RetiredId}, one for each direction. These rows are the edges of a graph whose
+ * connected components are the entities.
+ */
+final class Incarnations {
+    /** A search that reads more joins than this takes two incarnations for two entities. */
+    private static final int JOINS_MAX = 10_000;
+
+    private final MergeSides sides;
+    private final RowMapper rows;
+    private final Ref ref;
+
+    private Incarnations(MergeSides sides, Ref ref) {
+        this.sides = sides;
+        this.rows = sides.rows();
+        this.ref = ref;
+    }
+
+    /**
+     * The versions as a merge compares them. Those of one entity have one incarnation, and a base
+     * that both sides have deleted is absent.
+     */
+    static RowVersions aligned(MergeSides sides, RowVersions row) {
+        boolean isDerived =
+                isDerived(row.base()) || isDerived(row.ours()) || isDerived(row.theirs());
+        return isDerived && sides.rows().of(row.ref()).isOpen()
+                ? new Incarnations(sides, row.ref()).align(row.base(), row.ours(), row.theirs())
+                : row;
+    }
+
+    private static boolean isDerived(@Nullable Map<Integer, Object> row) {
+        return row != null && row.containsKey(OpenRow.IDENTITY);
+    }
+
+    private RowVersions align(
+            @Nullable Map<Integer, Object> base,
+            @Nullable Map<Integer, Object> ours,
+            @Nullable Map<Integer, Object> theirs) {
+        boolean hasOurs =
+                base != null
+                        && ours != null
+                        && (continues(ours, base)
+                                || (sides.inherited().isPresent() && canJoin(ours, base)));
+        boolean hasTheirs = base != null && theirs != null && continues(theirs, base);
+        Map<Integer, Object> common =
+                hasOurs ? as(ours, base) : hasTheirs ? as(theirs, base) : null;
+        if (ours == null || theirs == null) {
+            return new RowVersions(ref, common, ours, theirs);
+        }
+        boolean areOne =
+                common == null || isUnsettled(base) ? areOne(theirs, ours) : hasOurs && hasTheirs;
+        if (areOne) {
+            return new RowVersions(ref, common, ours, as(ours, theirs));
+        }
+        // their entity takes the place of a base that is ours, and never joins it
+        List<UUID> joins = common == null || hasTheirs ? joins(ours, theirs) : List.of();
+        return common == null && canJoin(ours, theirs)
+                ? new RowVersions(
+                        ref,
+                        null,
+                        ours,
+                        as(ours, theirs),
+                        false,
+                        sides.inherited().isEmpty() ? joins : List.of())
+                : new RowVersions(ref, common, ours, theirs, true, joins);
+    }
+
+    /**
+     * Whether a side still has the entity of the base. A row can be loaded without an incarnation.
+     */
+    private boolean continues(Map<Integer, Object> side, Map<Integer, Object> base) {
+        return incarnation(side).isEmpty() || isUnsettled(base) || areOne(base, side);
+    }
+
+    private static boolean isUnsettled(@Nullable Map<Integer, Object> base) {
+        return base != null && JoinedRow.UNSETTLED.equals(base.get(OpenRow.IDENTITY));
+    }
+
+    private boolean areOne(Map<Integer, Object> one, Map<Integer, Object> other) {
+        if (incarnation(one).equals(incarnation(other))) {
+            return !incarnation(one).isEmpty() || one.equals(other);
+        }
+        long wanted = vertex(other);
+        var open = new ArrayDeque<>(List.of(vertex(one)));
+        var seen = new HashSet<>(open);
+        while (!open.isEmpty()) {
+            long next = open.remove();
+            // many branches can have joined one entity of main, so a point read comes first
+            Ref direct = rows.retired(new UUID(next, wanted));
+            if (MergeSides.has(sides.ours(), direct) || MergeSides.has(sides.theirs(), direct)) {
+                return true;
+            }
+            for (BranchOverlay side : List.of(sides.ours(), sides.theirs())) {
+                for (Entry join : joinsOf(side, next)) {
+                    var key = (Ref.NodeRef) GraphKeys.ref(rows.of(direct).type(), join.key());
+                    long joined =
+                            ((UUID) Objects.requireNonNull(key.key().get(0)))
+                                    .getLeastSignificantBits();
+                    if (seen.add(joined)) {
+                        open.add(joined);
+                    }
+                    if (seen.size() > JOINS_MAX) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private Iterable<Entry> joinsOf(BranchOverlay side, long vertex) {
+        return side.scan(space ->
+                new KeyRange(
+                        space.node(rows.retired(new UUID(vertex, 0))),
+                        space.node(rows.retired(new UUID(vertex, -1)))));
+    }
+
+    /**
+     * Whether two entities are concurrent creations of one: both still have the identity, or the
+     * same unique values.
+     */
+    private boolean canJoin(Map<Integer, Object> one, Map<Integer, Object> other) {
+        TypeRowCodec type = rows.of(ref);
+        boolean isIdentified =
+                !(rows.hasLostIdentity(ref, one) || rows.hasLostIdentity(ref, other))
+                        || type.uniques().stream()
+                                .anyMatch(rule ->
+                                        type.unique(rule, ref, one).isPresent()
+                                                && type.unique(rule, ref, one)
+                                                        .equals(type.unique(rule, ref, other)));
+        return isIdentified && sides.inherited().filter(has -> has.test(ref)).isEmpty();
+    }
+
+    private static List<UUID> joins(Map<Integer, Object> one, Map<Integer, Object> other) {
+        long first = vertex(one);
+        long second = vertex(other);
+        return first == second
+                ? List.of()
+                : List.of(new UUID(first, second), new UUID(second, first));
+    }
+
+    /** The values of a row that records a join. */
+    static Map<Integer, Object> row(Ref.NodeRef join) {
+        return Map.of(OpenRow.ID, Objects.requireNonNull(join.key().get(0)));
+    }
+
+    /** The entities of one statement share an incarnation, so a join also depends on the id. */
+    private static long vertex(Map<Integer, Object> row) {
+        String name = row.get(OpenRow.ID) + incarnation(row);
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                .getLeastSignificantBits();
+    }
+
+    private static String incarnation(Map<Integer, Object> row) {
+        return OpenRow.incarnation(OpenRow.names(row.get(OpenRow.IDENTITY)));
+    }
+
+    /** A row with the incarnation of another version, if both have a derived id. */
+    static @Nullable Map<Integer, Object> as(
+            @Nullable Map<Integer, Object> model, @Nullable Map<Integer, Object> row) {
+        if (model == null
+                || row == null
+                || !isDerived(model)
+                || !isDerived(row)
+                || Objects.equals(model.get(OpenRow.IDENTITY), row.get(OpenRow.IDENTITY))) {
+            return row;
+        }
+        var aligned = new LinkedHashMap<>(row);
+        aligned.put(
+                OpenRow.IDENTITY,
+                OpenRow.incarnated(
+                        OpenRow.names((isUnsettled(row) ? model : row).get(OpenRow.IDENTITY)),
+                        incarnation(model)));
+        return aligned;
+    }
+}
