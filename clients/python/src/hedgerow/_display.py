@@ -2,13 +2,40 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import functools
+import re
+from collections.abc import Callable, Sequence
 from html import escape
-from typing import Any
+from typing import Any, TypeVar
 
 _CELL_MAX = 60
 _NUMBERS_MAX = 32  # a longer list of numbers counts as a vector
 _STYLE = "text-align: left; white-space: nowrap"
+
+# C0, DEL and C1, the line and paragraph separators, and the directional formatting characters
+_CONTROL = re.compile("[\x00-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
+_SHORT = {"\n": "\\n", "\r": "\\r", "\t": "\\t"}
+_T = TypeVar("_T")
+
+
+def plain(text: str) -> str:
+    """A text on one line that cannot control a terminal. Other users choose names and values."""
+    return _CONTROL.sub(lambda found: _SHORT.get(found[0], f"\\u{ord(found[0]):04x}"), text)
+
+
+def plain_lines(document: str) -> str:
+    """The same for each line of a text whose strings the node has quoted or escaped."""
+    return "\n".join(map(plain, document.split("\n")))
+
+
+def one_line(method: Callable[[_T], str]) -> Callable[[_T], str]:
+    """Applies :func:`plain` to the result of a ``__str__``."""
+
+    @functools.wraps(method)
+    def escaped(self: _T) -> str:
+        return plain(method(self))
+
+    return escaped
 
 
 class _Verbatim(str):
@@ -36,7 +63,7 @@ def _abridged(value: Any) -> Any:
 def value_text(value: Any) -> str:
     """A value in a table, at most 60 characters long."""
     text = "" if value is None else str(_abridged(value))
-    text = text.replace("\n", "⏎")
+    text = plain(text.replace("\n", "⏎"))
     return text if len(text) <= _CELL_MAX else text[: _CELL_MAX - 1] + "…"
 
 
@@ -58,13 +85,15 @@ def html_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], foot: str)
 
     body = "".join(f"<tr>{cells('td', row)}</tr>" for row in rows)
     table = f"<table><thead><tr>{cells('th', columns)}</tr></thead><tbody>{body}</tbody></table>"
-    return f"<div>{table if columns else ''}<small>{escape(foot)}</small></div>"
+    return f"<div>{table if columns else ''}<small>{escape(plain(foot))}</small></div>"
 
 
 def text_table(columns: Sequence[str], rows: Sequence[Sequence[Any]], foot: str) -> str:
     """A table for a terminal, with a line below it."""
+    foot = plain(foot)
     if not columns:
         return foot
+    columns = [plain(each) for each in columns]
     texts = [[value_text(value) for value in row] for row in rows]
     widths = [max(map(len, column)) for column in zip(columns, *texts, strict=True)]
     right = [

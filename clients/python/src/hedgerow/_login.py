@@ -15,6 +15,7 @@ from typing import Any, cast
 
 import httpx
 
+from ._display import plain
 from .errors import AccessError, HedgerowError, UnavailableError
 
 _ENDED = "Your sign-in has ended"
@@ -80,7 +81,7 @@ def at_provider(url: str, provider: Mapping[str, str]) -> dict[str, Any]:
     if "error" in code:
         raise _refused(code["error"], url)
     page = code.get("verification_uri_complete", code["verification_uri"])
-    sys.stderr.write(f"Open {page} and confirm the code {code['user_code']}\n")
+    sys.stderr.write(plain(f"Open {page} and confirm the code {code['user_code']}") + "\n")
     pause, end = code.get("interval", 5), time.monotonic() + code["expires_in"]
     tokens = {"error": "authorization_pending"}
     while tokens.get("error") in ("authorization_pending", "slow_down") and time.monotonic() < end:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ._display import plain
 from ._json import build
 from .models import Conflict, Violation
 
@@ -47,7 +48,7 @@ class HedgerowError(Exception):
         self.context = dict(context or {})
 
     def __str__(self) -> str:
-        text = self.message if not self.fix else f"{self.message}: {self.fix}"
+        text = plain(self.message if not self.fix else f"{self.message}: {self.fix}")
         if self.took_effect is None:
             text += f"\nIt is unknown whether the call took effect. Its key is {self.key!r}."
         return text
@@ -88,7 +89,7 @@ class InvalidDataError(HedgerowError):
         if len(self.violations) < 2:
             return super().__str__()
         head = self.message.split(f": {self.violations[0].place}")[0]
-        lines = [head, *(f"  {each}" for each in self.violations[:20])]
+        lines = [plain(head), *(f"  {each}" for each in self.violations[:20])]
         if len(self.violations) > 20:
             lines.append(f"  and {len(self.violations) - 20:,} more, see .violations")
         return "\n".join(lines)

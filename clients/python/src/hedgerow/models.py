@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Literal
 
-from ._display import count_text, html_table, value_text
+from ._display import count_text, html_table, one_line, plain_lines, value_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,6 +18,7 @@ class Violation:
     problem: str
     fix: str = ""
 
+    @one_line
     def __str__(self) -> str:
         return f"{self.place}: {self.problem}" + (f" ({self.fix})" if self.fix else "")
 
@@ -79,6 +80,7 @@ class Change:
     entity: ChangedEntity | None = None
     view: ChangeView | None = None
 
+    @one_line
     def __str__(self) -> str:
         if self.view:
             return f"{self.op} {self.view.subject}"
@@ -127,6 +129,7 @@ class Commit:
     preview: bool = False
     diff: tuple[Change, ...] = ()
 
+    @one_line
     def __str__(self) -> str:
         what = f"{self.branch} at {self.commit}: {counts_text(self.counts)}"
         return f"preview, {what}" if self.preview else what
@@ -197,6 +200,7 @@ class Diff:
     def __repr__(self) -> str:
         return f"Diff({self})"
 
+    @one_line
     def __str__(self) -> str:
         return f"{self.from_} to {self.to}: {counts_text(self.counts)}"
 
@@ -263,6 +267,7 @@ class Conflict:
         """Settles the conflict with another value."""
         return Resolution(self.entity, self.property, value=value)
 
+    @one_line
     def __str__(self) -> str:
         sides = f"ours {value_text(self.ours.value)}, theirs {value_text(self.theirs.value)}"
         what = self.problem or f"{self.entity}: {self.kind}"
@@ -289,6 +294,7 @@ class MergePreview:
     def __repr__(self) -> str:
         return f"MergePreview({self})"
 
+    @one_line
     def __str__(self) -> str:
         conflicts = count_text(self.in_conflict, "conflict") if self.in_conflict else "no conflicts"
         return f"{self.from_} into {self.into}: {counts_text(self.counts)}, {conflicts}"
@@ -610,7 +616,7 @@ class Schema:
     open: bool = False
 
     def __str__(self) -> str:
-        return self.text
+        return plain_lines(self.text)
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,6 +7,7 @@ import time
 from types import TracebackType
 from typing import TextIO
 
+from ._display import plain
 from .models import Progress
 
 _WIDTH = 24
@@ -37,7 +38,7 @@ class ProgressBar:
         now = time.monotonic()
         if self._shown and now >= self._next:
             self._next = now + _INTERVAL
-            self._write(f"{self._title}  {_text(progress)}  {now - self._begun:.0f} s")
+            self._write(plain(f"{self._title}  {_text(progress)}  {now - self._begun:.0f} s"))
 
     def _write(self, line: str) -> None:
         self._output.write("\r" + line.ljust(self._length))

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from html import escape
 from typing import Any, Literal
 
+from ._display import plain, plain_lines
 from ._json import build
 from ._transport import Call, Transport, new_key, pages, path
 from .errors import InvalidRequestError
@@ -40,7 +41,8 @@ class ChangeGroups:
     next: str | None = None
 
     def __repr__(self) -> str:
-        lines = [counts_text(self.summary), *(f"{each.id}  {each.text}" for each in self.groups)]
+        groups = (plain_lines(f"{each.id}  {each.text}") for each in self.groups)
+        lines = [plain(counts_text(self.summary)), *groups]
         return "\n".join([*lines, "…"] if self.next else lines)
 
     def _repr_html_(self) -> str:

@@ -13,6 +13,8 @@ from typing import Any
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
+from ._display import one_line
+
 
 class _Entity(Mapping[str, Any]):
     """A node or an edge, which is a mapping of its properties."""
@@ -52,6 +54,7 @@ class Node(_Entity):
     def __hash__(self) -> int:
         return hash((self.type, self.key))
 
+    @one_line
     def __str__(self) -> str:
         return f"({self.caption})" if self.caption else f"({self.type} {_key_text(self.key)})"
 
@@ -81,6 +84,7 @@ class Edge(_Entity):
     def __hash__(self) -> int:
         return hash((self.type, self.source, self.target))
 
+    @one_line
     def __str__(self) -> str:
         return f"[{_key_text(self.source)} → {_key_text(self.target)}]"
 
@@ -99,6 +103,7 @@ class Path:
     def __bool__(self) -> bool:
         return True
 
+    @one_line
     def __str__(self) -> str:
         names = [node.caption or _key_text(node.key) for node in self.nodes]
         text = names[0]

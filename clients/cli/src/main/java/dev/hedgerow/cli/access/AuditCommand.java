@@ -6,7 +6,6 @@ import dev.hedgerow.api.UserEndpoints;
 import dev.hedgerow.cli.command.TokenCommands;
 import dev.hedgerow.cli.session.JsonOutput;
 import dev.hedgerow.cli.session.Session;
-import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.kernel.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -132,15 +131,14 @@ public final class AuditCommand {
                                         .filter(_ -> entry.count() > 1))
                         .flatMap(Optional::stream)
                         .collect(Collectors.joining(" "));
-        return TextFormat.plain(
-                "%s  %-9s  %s: %s  %s"
-                        .formatted(
-                                entry.time().truncatedTo(ChronoUnit.SECONDS),
-                                entry.outcome(),
-                                who.isEmpty() ? "unknown" : who,
-                                entry.action(),
-                                what)
-                        .strip());
+        return "%s  %-9s  %s: %s  %s"
+                .formatted(
+                        entry.time().truncatedTo(ChronoUnit.SECONDS),
+                        entry.outcome(),
+                        who.isEmpty() ? "unknown" : who,
+                        entry.action(),
+                        what)
+                .strip();
     }
 
     private void print(AuditEntry.Page page) {

@@ -16,16 +16,15 @@ public final class OidcCommands implements PlainCommand.Group {
                                 "set",
                                 UserEndpoints.SET_OIDC,
                                 "Let the users of a tenant, such as default, sign in with OpenID Connect")
-                        .saying(OidcCommands::describe),
+                        .showing(OidcCommands::describe),
                 PlainCommand.of("show", UserEndpoints.SHOW_OIDC, "Show the identity provider")
-                        .saying(OidcCommands::describe),
+                        .showing(OidcCommands::describe),
                 PlainCommand.of("delete", UserEndpoints.DELETE_OIDC, "Remove the identity provider")
                         .saying(old -> "Removed " + old.issuer()));
     }
 
-    private static String describe(SignIn.Provider provider) {
-        return String.join(
-                "\n",
+    private static List<String> describe(SignIn.Provider provider) {
+        return List.of(
                 "issuer        " + provider.issuer(),
                 "client        " + provider.clientId(),
                 "redirect URI  " + provider.publicUrl() + "/sign-in/callback",

@@ -28,13 +28,15 @@ public final class PolicyCommands implements PlainCommand.Group {
     public List<PlainCommand> plainCommands() {
         return List.of(
                 PlainCommand.of("show", UserEndpoints.SHOW_POLICY, "Print the policy")
-                        .saying(policy ->
-                                "# version %d%n%s"
-                                        .formatted(
-                                                policy.version(),
-                                                policy.text()
-                                                        .replaceFirst("^# version [0-9]+\n", "")
-                                                        .stripTrailing())));
+                        .printing(policy ->
+                                session.lines(
+                                        "# version %d%n%s"
+                                                .formatted(
+                                                        policy.version(),
+                                                        policy.text()
+                                                                .replaceFirst(
+                                                                        "^# version [0-9]+\n", "")
+                                                                .stripTrailing()))));
     }
 
     @Command(name = "apply", description = "Replace the policy by a YAML file")

@@ -37,7 +37,7 @@ public final class CompletionCommands {
             })
     int completion(@Parameters(paramLabel = "bash|zsh") Shell shell) {
         String script = AutoComplete.bash("hedgerow", root);
-        session.print(
+        session.lines(
                 shell == Shell.ZSH
                         ? "autoload -U +X compinit && compinit\n"
                                 + "autoload -U +X bashcompinit && bashcompinit\n"

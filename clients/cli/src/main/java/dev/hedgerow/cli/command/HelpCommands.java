@@ -41,7 +41,7 @@ public final class HelpCommands {
             HelpLayout.listAll(root);
         }
         if (names != null && names.size() == 1 && HelpPages.names().contains(names.getFirst())) {
-            session.print(HelpPages.text(names.getFirst()));
+            session.lines(HelpPages.text(names.getFirst()));
             return 0;
         }
         CommandLine found = root;

@@ -154,7 +154,7 @@ public final class MergeCommands {
         for (String text : texts) {
             int equals = text.lastIndexOf('=');
             if (equals < 1) {
-                throw new IllegalArgumentException(
+                throw UsageErrors.of(
                         "'%s' is not a resolution: expected ENTITY.PROPERTY=ours".formatted(text));
             }
             String what = text.substring(0, equals);

@@ -50,7 +50,7 @@ record ReviewChangeList(Session session, String graph, String review) {
     }
 
     private void print(ChangeView.Group group) {
-        session.print("  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
+        session.lines("  %s  %s".formatted(group.id(), group.text().replace("\n", "\n" + INDENT)));
     }
 
     void printAll(Optional<String> label) {

@@ -49,7 +49,7 @@ public final class SchemaCommands {
         return session.answer(
                 declared.open() ? graph.countedSchema(at) : declared,
                 schema -> {
-                    session.print(schema.text().stripTrailing());
+                    session.lines(schema.text().stripTrailing());
                     if (schema.open()) {
                         printObserved(schema);
                     }
@@ -60,7 +60,7 @@ public final class SchemaCommands {
     private void printObserved(Schema schema) {
         Map<String, Long> counts = schema.counts().orElse(Map.of());
         if (!counts.isEmpty()) {
-            session.print("\n// Observed:");
+            session.paragraph("// Observed:");
         }
         schema.nodes()
                 .forEach(type ->

@@ -8,6 +8,7 @@ import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class TokenCommands implements PlainCommand.Group {
                                 "self",
                                 AccessEndpoints.SHOW_OWN_TOKEN,
                                 "Show the token that this command uses, and its rights")
-                        .saying(TokenCommands::describe));
+                        .showing(TokenCommands::describe));
     }
 
     /** The permissions of a token. */
@@ -134,20 +135,20 @@ public final class TokenCommands implements PlainCommand.Group {
                 revoked, r -> session.print("Revoked %s of %s".formatted(r.id(), r.name())));
     }
 
-    private static String describe(Token.Self self) {
+    private static List<String> describe(Token.Self self) {
         if (self.grants().isEmpty()) {
-            return own(self);
+            return List.of(own(self));
         }
-        var text =
-                new StringBuilder(
-                        self.user().equals(Optional.of(self.name()))
-                                ? "%s of the tenant %s".formatted(self.name(), self.tenant())
-                                : own(self) + ", within the grants of its owner");
+        var text = new ArrayList<String>();
+        text.add(
+                self.user().equals(Optional.of(self.name()))
+                        ? "%s of the tenant %s".formatted(self.name(), self.tenant())
+                        : own(self) + ", within the grants of its owner");
         self.grants()
                 .get()
                 .forEach(each ->
-                        text.append(
-                                "%n  %s: %s on %s%s%s"
+                        text.add(
+                                "  %s: %s on %s%s%s"
                                         .formatted(
                                                 each.rule(),
                                                 String.join(", ", each.actions()),
@@ -162,9 +163,10 @@ public final class TokenCommands implements PlainCommand.Group {
                                                         : ", queries "
                                                                 + String.join(
                                                                         ", ", each.queries()))));
-        return self.grants().get().isEmpty()
-                ? text + "\n  No rule of the policy gives a grant."
-                : text.toString();
+        if (self.grants().get().isEmpty()) {
+            text.add("  No rule of the policy gives a grant.");
+        }
+        return text;
     }
 
     private static String own(Token.Self self) {

@@ -2,6 +2,7 @@ package dev.hedgerow.cli.demo;
 
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cli.terminal.ResultTable;
+import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.cli.terminal.TextFormat;
@@ -35,6 +36,10 @@ final class DemoOutput {
         terminal.out().println(INDENT + text);
     }
 
+    private void line(Styled text) {
+        terminal.out().println(Styled.of(INDENT).then(text));
+    }
+
     void table(Table table) {
         table.print(terminal, INDENT);
     }
@@ -44,7 +49,7 @@ final class DemoOutput {
         ResultTable.table(queryResult, rowsMax).print(terminal, INDENT);
         int more = queryResult.rows().size() - rowsMax;
         String rest = more > 0 ? "… and %s more; ".formatted(TextFormat.count(more)) : "";
-        line(terminal.faint(rest + ResultTable.summary(queryResult)));
+        line(terminal.faint(rest + String.join("; ", ResultTable.summary(queryResult))));
     }
 
     String since(long nanos) {

@@ -122,7 +122,8 @@ public final class ExportCommand {
                 Writer target = target(file)) {
             long rows = 0;
             for (var row = export.next(); row.isPresent(); row = export.next()) {
-                target.write(row.orElseThrow());
+                // the writer passes bytes, which the terminal does not escape
+                target.write(TextFormat.plain(row.orElseThrow()));
                 target.write('\n');
                 rows++;
                 if (rows % ROWS_PER_CHECK == 0) {

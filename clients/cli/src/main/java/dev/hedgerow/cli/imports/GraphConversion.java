@@ -94,7 +94,7 @@ public final class GraphConversion {
         return session.answer(
                 new Converted(text, notes(), written),
                 converted -> {
-                    session.print(converted.schema());
+                    session.lines(converted.schema());
                     converted.notes().forEach(session::print);
                     session.print(
                             converted

@@ -48,8 +48,10 @@ final class GraphCreation {
         context.progressBar().close();
         context.keepRejected(proposal);
         if (!session.json()) {
-            edited.ifPresent(
-                    _ -> session.print("Using the schema of %s%n".formatted(context.schemaFile())));
+            edited.ifPresent(_ ->
+                    session.terminal()
+                            .out()
+                            .printf("Using the schema of %s%n%n", context.schemaFile()));
             new ProposalText(session).print(proposal);
         } else if (!rules.yes()) {
             answer(proposal, Optional.empty(), List.of());
@@ -86,8 +88,8 @@ final class GraphCreation {
         if (session.json()) {
             return answer(proposal, Optional.of(written), List.copyOf(queries.keySet()));
         }
-        session.print(
-                "%nCreated graph %s with %s; its schema is in %s"
+        session.paragraph(
+                "Created graph %s with %s; its schema is in %s"
                         .formatted(name, CellFormat.counts(written.counts()), file));
         print(queries);
         return 0;
@@ -125,8 +127,8 @@ final class GraphCreation {
 
     private void print(Map<String, QueryResult> queries) {
         queries.forEach((cypher, result) -> {
-            session.print(
-                    "%n  hedgerow query %s \"%s\"".formatted(context.address().graph(), cypher));
+            session.paragraph(
+                    "  hedgerow query %s \"%s\"".formatted(context.address().graph(), cypher));
             ResultTable.table(result, ROWS).print(session.terminal());
         });
     }

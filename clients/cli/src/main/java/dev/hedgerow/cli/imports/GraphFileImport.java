@@ -66,8 +66,8 @@ record GraphFileImport(ImportContext context, List<Path> files) {
             return session.answer(
                     result.apply(Optional.of(written)),
                     _ ->
-                            session.print(
-                                    "%nCreated open graph %s with %s and %s"
+                            session.paragraph(
+                                    "Created open graph %s with %s and %s"
                                             .formatted(
                                                     name,
                                                     TextFormat.plural(

@@ -151,8 +151,8 @@ final class GraphUpdate {
         if (session.json()) {
             return answer(proposal, plan, written);
         }
-        session.print(
-                "%nWrote %s as one commit: %s at %s"
+        session.paragraph(
+                "Wrote %s as one commit: %s at %s"
                         .formatted(
                                 CellFormat.changes(written.counts()),
                                 context.address(),

@@ -91,7 +91,7 @@ record ImportContext(
         if (!session.terminal().live() || session.json()) {
             throw UsageErrors.of("Nothing was written: add --yes to " + action);
         }
-        session.terminal().out().print("\n" + question + " ");
+        session.terminal().out().printf("%n%s ", question);
         session.terminal().out().flush();
         String typed = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
         String answer = typed == null ? "n" : typed.strip().toLowerCase(Locale.ROOT);

@@ -38,14 +38,14 @@ final class ProposalText {
         tables(proposal.tables());
         notes(proposal);
         if (!steps.isEmpty()) {
-            session.print("\nThe schema changes:");
+            session.paragraph("The schema changes:");
             steps.forEach(step -> session.print("  " + step));
         }
         if (preview.counts().isEmpty()) {
-            session.print("\nThe graph has all these rows: nothing changes.");
+            session.paragraph("The graph has all these rows: nothing changes.");
             return;
         }
-        session.print("\nThe rows change: " + CellFormat.changes(preview.counts()));
+        session.paragraph("The rows change: " + CellFormat.changes(preview.counts()));
         List<History.Change> changes =
                 preview.diff().orElse(List.of()).stream().limit(CHANGES_MAX).toList();
         if (!changes.isEmpty()) {

@@ -100,7 +100,7 @@ public final class SourceCommands {
         return session.answer(
                 plan,
                 _ -> {
-                    plan.schema().orElseThrow().lines().forEach(session::print);
+                    session.lines(plan.schema().orElseThrow().stripTrailing());
                     plan.notes().forEach(each -> session.print("// " + each));
                 });
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.query;
 
 import dev.hedgerow.api.Schema;
+import dev.hedgerow.kernel.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -70,6 +71,10 @@ final class CypherCompleter implements Completer {
                         schema.nodes().stream().flatMap(type -> type.properties().stream()),
                         schema.edges().stream().flatMap(type -> type.properties().stream()))
                 .forEach(property -> properties.add(property.name()));
+        // JLine draws the candidates itself
+        for (Set<String> names : List.of(labels, relationshipTypes, properties)) {
+            names.removeIf(name -> name.chars().anyMatch(ControlCharacters::isControl));
+        }
     }
 
     @Override

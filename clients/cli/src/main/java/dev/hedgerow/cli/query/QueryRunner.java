@@ -64,7 +64,8 @@ public final class QueryRunner {
                     if (!result.columns().isEmpty()) {
                         ResultTable.table(result, Integer.MAX_VALUE).print(session.terminal());
                     }
-                    session.print(session.terminal().faint(ResultTable.summary(result)));
+                    ResultTable.summary(result)
+                            .forEach(line -> session.print(session.terminal().faint(line)));
                 });
     }
 }

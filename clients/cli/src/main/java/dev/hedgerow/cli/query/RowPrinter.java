@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.writer.QuoteStrategies;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.Terminal;
+import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.QueryRows;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -53,7 +54,7 @@ public final class RowPrinter {
                         .lineDelimiter(LineDelimiter.LF)
                         .quoteStrategy(QuoteStrategies.EMPTY)
                         .build(new PrintWriter(terminal.out(), false, StandardCharsets.UTF_8))) {
-            writer.writeRecord(names);
+            writer.writeRecord(names.stream().map(this::field).toList());
             for (var row = rows.row(); row.isPresent(); row = rows.row()) {
                 var fields = new ArrayList<@Nullable String>();
                 row.get().forEach(value -> fields.add(field(value)));
@@ -84,12 +85,15 @@ public final class RowPrinter {
         }
     }
 
-    /** Lists, maps, nodes and edges are JSON. */
-    private static @Nullable String field(@Nullable Object value) {
+    /**
+     * Lists, maps, nodes and edges are JSON. CSV has no escapes, so a file or a program gets the
+     * characters of a string, and only a terminal does not.
+     */
+    private @Nullable String field(@Nullable Object value) {
         return switch (value) {
             case null -> null;
-            case List<?> _, Map<?, ?> _ -> JSON.writeValueAsString(value);
-            default -> value.toString();
+            case List<?> _, Map<?, ?> _ -> TextFormat.plain(JSON.writeValueAsString(value));
+            default -> terminal.live() ? TextFormat.plain(value.toString()) : value.toString();
         };
     }
 

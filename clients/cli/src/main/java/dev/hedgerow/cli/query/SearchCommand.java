@@ -4,6 +4,7 @@ import dev.hedgerow.api.FindResult;
 import dev.hedgerow.cli.session.GraphAddress;
 import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.terminal.CellFormat;
+import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.TextFormat;
 import java.util.List;
 import java.util.Optional;
@@ -84,11 +85,9 @@ public final class SearchCommand {
                             .flatMap(Optional::stream)
                             .collect(Collectors.joining(", "));
             session.print(
-                    "%2d. %s  %s"
-                            .formatted(
-                                    ++rank, printable(name(hit)), session.terminal().faint(ranks)));
-            hit.passage()
-                    .ifPresent(passage -> session.print("    " + highlighted(passage).strip()));
+                    Styled.of("%2d. %s  ".formatted(++rank, printable(name(hit))))
+                            .then(session.terminal().faint(ranks)));
+            hit.passage().ifPresent(passage -> session.print(highlighted(passage)));
         }
         String missing =
                 result.missingVectors() == 0
@@ -103,7 +102,7 @@ public final class SearchCommand {
                                                 TextFormat.plural(result.hits().size(), "hit"),
                                                 result.commit(),
                                                 missing)));
-        result.warnings().forEach(each -> session.print(session.terminal().faint(printable(each))));
+        result.warnings().forEach(each -> session.print(session.terminal().faint(each)));
     }
 
     private static String name(FindResult.Hit hit) {
@@ -122,20 +121,22 @@ public final class SearchCommand {
                 .orElseThrow();
     }
 
-    private String highlighted(FindResult.Passage passage) {
+    private Styled highlighted(FindResult.Passage passage) {
         String text = printable(passage.text());
-        var line = new StringBuilder();
-        int done = 0;
+        Styled line = Styled.of("    ");
+        int done = text.length() - text.stripLeading().length();
         for (List<Long> match : passage.matches()) {
             int from = Math.clamp(match.getFirst(), done, text.length());
             int to = Math.clamp(match.getLast(), from, text.length());
-            line.append(text, done, from).append(session.terminal().bold(text.substring(from, to)));
+            line =
+                    line.then(text.substring(done, from))
+                            .then(session.terminal().bold(text.substring(from, to)));
             done = to;
         }
-        return line.append(text, done, text.length()).toString();
+        return line.then(text.substring(done).stripTrailing());
     }
 
-    /** One line without escape sequences, with the same offsets. */
+    /** Prose reads better with spaces than with escapes, and keeps its offsets. */
     private static String printable(String text) {
         return text.replaceAll("\\p{Cc}", " ");
     }

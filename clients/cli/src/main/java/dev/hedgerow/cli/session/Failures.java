@@ -2,7 +2,6 @@ package dev.hedgerow.cli.session;
 
 import dev.hedgerow.cli.terminal.OutputClosed;
 import dev.hedgerow.cli.terminal.Terminal;
-import dev.hedgerow.cli.terminal.TextFormat;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -10,6 +9,7 @@ import dev.hedgerow.kernel.SpellingSuggester;
 import dev.hedgerow.kernel.Violation;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.LinkedHashMap;
@@ -44,12 +44,18 @@ public final class Failures {
         }
         FailureReport failureReport = report(exception);
         if (options.json()) {
-            terminal.err().println(JsonOutput.MAPPER.writeValueAsString(failureReport.json()));
+            terminal.err().lines(JsonOutput.MAPPER.writeValueAsString(failureReport.json()));
         } else {
             print(failureReport);
         }
         if (options.verbose) {
-            exception.printStackTrace(terminal.err());
+            exception.printStackTrace(
+                    new PrintWriter(terminal.err()) {
+                        @Override
+                        public void println(Object line) {
+                            terminal.err().println(String.valueOf(line).replace("\t", "    "));
+                        }
+                    });
         }
         return failureReport.kind().exitCode();
     }
@@ -63,7 +69,7 @@ public final class Failures {
                         && String.valueOf(exception.getMessage())
                                 .startsWith("Missing required subcommand");
         if (noVerb) {
-            command.usage(err);
+            command.usage(command.getErr());
             return Failure.Kind.WRONG_USE.exitCode();
         }
         Optional<String> misspelt = misspelt(command, arguments);
@@ -73,7 +79,7 @@ public final class Failures {
         err.println(
                 "hedgerow: "
                         + (misspelt.isPresent()
-                                ? TextFormat.plain(unknown(command, misspelt.get()))
+                                ? unknown(command, misspelt.get())
                                 : sentence(exception)));
         String name = command.getCommandSpec().qualifiedName();
         err.println("See '" + name + " --help'.");
@@ -107,14 +113,12 @@ public final class Failures {
 
     private static String sentence(ParameterException exception) {
         if (exception instanceof UnmatchedArgumentException unmatched) {
-            return TextFormat.plain(unmatched(unmatched));
+            return unmatched(unmatched);
         }
         Throwable cause = exception.getCause();
-        String text =
-                cause instanceof IllegalArgumentException && cause.getMessage() != null
-                        ? cause.getMessage()
-                        : String.valueOf(exception.getMessage());
-        return TextFormat.plain(text);
+        return cause instanceof IllegalArgumentException && cause.getMessage() != null
+                ? cause.getMessage()
+                : String.valueOf(exception.getMessage());
     }
 
     /** Reports a word that is neither a command nor an option here, with the most similar one. */
@@ -147,11 +151,11 @@ public final class Failures {
 
     private void print(FailureReport failureReport) {
         PrintStream err = terminal.err();
-        err.println("hedgerow: " + TextFormat.plain(failureReport.headline()));
+        err.println("hedgerow: " + failureReport.headline());
         List<Violation> violations = failureReport.places();
         int shown = options.verbose ? violations.size() : Math.min(PLACES, violations.size());
         for (Violation violation : violations.subList(0, shown)) {
-            err.println("  " + TextFormat.plain(violation.toString()));
+            err.println("  " + violation);
         }
         if (shown < violations.size()) {
             err.printf("  and %s more; --verbose lists them%n", violations.size() - shown);

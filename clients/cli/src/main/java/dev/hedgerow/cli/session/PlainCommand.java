@@ -50,6 +50,14 @@ public record PlainCommand(
                             response -> session.print(sentence.apply(response))));
         }
 
+        /** Prints several lines. */
+        public PlainCommand showing(Function<R, List<String>> lines) {
+            return with((session, arguments) ->
+                    session.answer(
+                            call(session, arguments),
+                            response -> lines.apply(response).forEach(session::print)));
+        }
+
         public PlainCommand printing(Consumer<R> printer) {
             return with((session, arguments) -> session.answer(call(session, arguments), printer));
         }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.session;
 
+import dev.hedgerow.cli.terminal.Styled;
 import dev.hedgerow.cli.terminal.Table;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.client.Address;
@@ -156,15 +157,31 @@ public final class Session {
     /** Prints the response as JSON or as text. */
     public <T> int answer(T value, Consumer<T> print) {
         if (json()) {
-            terminal.out().println(JsonOutput.MAPPER.writeValueAsString(value));
+            lines(JsonOutput.MAPPER.writeValueAsString(value));
         } else {
             print.accept(value);
         }
         return 0;
     }
 
+    /** Prints one line, whatever characters the text has. */
     public void print(String text) {
         terminal.out().println(text);
+    }
+
+    public void print(Styled text) {
+        terminal.out().println(text);
+    }
+
+    /** Prints a document whose strings are quoted or escaped already, with its line breaks. */
+    public void lines(String document) {
+        terminal.out().lines(document);
+    }
+
+    /** Prints an empty line, and then one with the text. */
+    public void paragraph(String text) {
+        print("");
+        print(text);
     }
 
     /** Prints the table, or the sentence when it has no rows. */

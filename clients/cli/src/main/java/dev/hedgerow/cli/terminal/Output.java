@@ -1,14 +1,22 @@
 package dev.hedgerow.cli.terminal;
 
+import dev.hedgerow.kernel.ControlCharacters;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A standard stream that remembers why a write failed; {@link PrintStream} does not. */
-final class Output extends PrintStream {
+/**
+ * A standard stream, through which a command prints everything. Strings come from other users and
+ * their agents, so it escapes their {@link ControlCharacters}, including line breaks: a string is
+ * never more than one line, unless it is printed with {@link #lines}. Bytes pass unchanged. It
+ * remembers why a write failed; {@link PrintStream} does not.
+ */
+public final class Output extends PrintStream {
     private static final String OUTPUT_CLOSED = "Broken pipe";
 
     private final Sink sink;
@@ -20,6 +28,50 @@ final class Output extends PrintStream {
 
     static Output to(OutputStream target) {
         return new Output(new Sink(target));
+    }
+
+    /** {@code println} and {@code append} call this too. */
+    @Override
+    public void print(@Nullable String text) {
+        super.print(ControlCharacters.escaped(String.valueOf(text)));
+    }
+
+    @Override
+    public void print(@Nullable Object value) {
+        if (value instanceof Styled styled) {
+            super.print(styled.toString());
+        } else {
+            print(String.valueOf(value));
+        }
+    }
+
+    @Override
+    public void println(@Nullable Object value) {
+        print(value);
+        println();
+    }
+
+    /** The line breaks of the format stay, and those of its arguments do not. */
+    @Override
+    public PrintStream format(String format, @Nullable Object... arguments) {
+        Object[] escaped =
+                Arrays.stream(arguments)
+                        .map(each ->
+                                each instanceof Number
+                                        ? each
+                                        : ControlCharacters.escaped(String.valueOf(each)))
+                        .toArray();
+        super.print(ControlCharacters.escapedLines(String.format(Locale.ROOT, format, escaped)));
+        return this;
+    }
+
+    /**
+     * Prints a document with its line breaks. The strings in it must be quoted or escaped already,
+     * as those of JSON and of a schema are.
+     */
+    public void lines(String document) {
+        super.print(ControlCharacters.escapedLines(document));
+        println();
     }
 
     /** Fails with the reason why something could not be written. */

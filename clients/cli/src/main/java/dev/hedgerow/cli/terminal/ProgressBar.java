@@ -7,6 +7,7 @@ import java.time.Duration;
 public final class ProgressBar implements AutoCloseable {
     private static final long PAUSE_NANOS = Duration.ofMillis(80).toNanos();
     private static final int CELLS = 28;
+    private static final Styled ERASE = new Styled("\r\u001b[K");
 
     private final Terminal terminal;
     private final Clock clock;
@@ -35,7 +36,8 @@ public final class ProgressBar implements AutoCloseable {
             bar = "  %s %3d%%".formatted(cells, percent);
         }
         String line = label + bar + "  " + figures;
-        terminal.err().print("\r\u001b[K" + TextFormat.cut(line, terminal.errWidth() - 1));
+        terminal.err()
+                .print(ERASE.then(TextFormat.cut(TextFormat.plain(line), terminal.errWidth() - 1)));
         terminal.err().flush();
     }
 
@@ -44,7 +46,7 @@ public final class ProgressBar implements AutoCloseable {
     public void close() {
         if (drawn) {
             drawn = false;
-            terminal.err().print("\r\u001b[K");
+            terminal.err().print(ERASE);
             terminal.err().flush();
         }
     }

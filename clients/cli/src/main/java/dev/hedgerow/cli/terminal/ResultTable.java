@@ -3,7 +3,7 @@ package dev.hedgerow.cli.terminal;
 import dev.hedgerow.api.QueryResult;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints query results as tables. */
@@ -27,11 +27,12 @@ public final class ResultTable {
     /**
      * The warnings, then how many rows, at which commit, what changed, and how long the node took.
      */
-    public static String summary(QueryResult queryResult) {
-        return queryResult.warnings().orElse(List.of()).stream()
-                        .map(each -> "warning: " + each + "\n")
-                        .collect(Collectors.joining())
-                + outcome(queryResult);
+    public static List<String> summary(QueryResult queryResult) {
+        return Stream.concat(
+                        queryResult.warnings().orElse(List.of()).stream()
+                                .map(each -> "warning: " + each),
+                        Stream.of(outcome(queryResult)))
+                .toList();
     }
 
     private static String outcome(QueryResult queryResult) {

@@ -37,10 +37,10 @@ public final class StepProgress implements Consumer<Operation> {
         }
         List<String> lines = lines(operation);
         for (String line : lines) {
-            text.append(TextFormat.cut(line, terminal.outWidth())).append('\n');
+            text.append(TextFormat.cut(TextFormat.plain(line), terminal.outWidth())).append('\n');
         }
         drawn = lines.size();
-        terminal.out().print(text);
+        terminal.out().print(new Styled(text.toString()));
         terminal.out().flush();
     }
 
@@ -62,7 +62,7 @@ public final class StepProgress implements Consumer<Operation> {
         if (lines.isEmpty() && !operation.ended()) {
             lines.add(indent + "· " + operation.state());
         }
-        operation.failure().ifPresent(f -> lines.add(indent + "✘ " + TextFormat.plain(f.detail())));
+        operation.failure().ifPresent(f -> lines.add(indent + "✘ " + f.detail()));
         return lines;
     }
 
@@ -82,8 +82,8 @@ public final class StepProgress implements Consumer<Operation> {
                                 .map(StepProgress::far)
                                 .orElse("")
                         : "";
-        String name = TextFormat.plain(step.name());
-        return (indent + "%s %-14s %8s  %s".formatted(mark, name, time, far)).stripTrailing();
+        return (indent + "%s %-14s %8s  %s".formatted(mark, step.name(), time, far))
+                .stripTrailing();
     }
 
     private static String far(Operation.Progress progress) {
@@ -93,6 +93,6 @@ public final class StepProgress implements Consumer<Operation> {
                         .filter(total -> total > 0)
                         .map(total -> " of " + TextFormat.count(total))
                         .orElse("");
-        return TextFormat.plain((done + of + " " + progress.unit()).strip());
+        return (done + of + " " + progress.unit()).strip();
     }
 }

@@ -14,8 +14,7 @@ import java.util.Properties;
  * @param outWidth columns of the standard output, 0 when it is no terminal
  * @param errWidth columns of the standard error, 0 when it is no terminal
  */
-public record Terminal(
-        PrintStream out, PrintStream err, int outWidth, int errWidth, boolean colour) {
+public record Terminal(Output out, Output err, int outWidth, int errWidth, boolean colour) {
     private static final int NARROWEST = 40;
 
     /**
@@ -25,7 +24,7 @@ public record Terminal(
     public static Terminal system(Properties properties, Map<String, String> environment) {
         return new Terminal(
                 Output.to(new FileOutputStream(FileDescriptor.out)),
-                System.err,
+                Output.to(System.err),
                 width(properties.getProperty("hedgerow.out", "")),
                 width(properties.getProperty("hedgerow.err", "")),
                 environment.getOrDefault("NO_COLOR", "").isEmpty()
@@ -34,7 +33,7 @@ public record Terminal(
 
     /** Streams that are not terminals, such as files. */
     public static Terminal plain(OutputStream out, PrintStream err) {
-        return new Terminal(Output.to(out), err, 0, 0, false);
+        return new Terminal(Output.to(out), Output.to(err), 0, 0, false);
     }
 
     private static int width(String text) {
@@ -52,11 +51,7 @@ public record Terminal(
      * @throws OutputClosed if the program that reads the output has ended
      */
     public void check() throws IOException {
-        if (out instanceof Output known) {
-            known.check();
-        } else if (out.checkError()) {
-            throw new IOException("The output could not be written");
-        }
+        out.check();
     }
 
     /** Whether the output is a terminal. */
@@ -70,12 +65,19 @@ public record Terminal(
     }
 
     /** The text in bold, where it can be shown. */
-    public String bold(String text) {
-        return outWidth > 0 && colour ? "\u001b[1m" + text + "\u001b[0m" : text;
+    public Styled bold(String text) {
+        return styled(1, text);
     }
 
     /** The text faint, where it can be shown. */
-    public String faint(String text) {
-        return outWidth > 0 && colour ? "\u001b[2m" + text + "\u001b[0m" : text;
+    public Styled faint(String text) {
+        return styled(2, text);
+    }
+
+    private Styled styled(int rendition, String text) {
+        Styled plain = Styled.of(text);
+        return outWidth > 0 && colour
+                ? new Styled("\u001b[" + rendition + "m" + plain + "\u001b[0m")
+                : plain;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.cli.terminal;
 
+import dev.hedgerow.kernel.ControlCharacters;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -64,27 +65,11 @@ public final class TextFormat {
         return count(number) + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** The text on one line, without control characters. */
+    /**
+     * The text as {@link Output} prints it, for code that measures it or puts it into a document.
+     */
     public static String plain(String text) {
-        StringBuilder plain = new StringBuilder(text.length());
-        text.codePoints()
-                .forEach(c -> {
-                    switch (c) {
-                        case '\n' -> plain.append("\\n");
-                        case '\r' -> plain.append("\\r");
-                        case '\t' -> plain.append("\\t");
-                        default -> {
-                            if (Character.getType(c) == Character.CONTROL
-                                    || between(c, 0x202a, 0x202e)
-                                    || between(c, 0x2066, 0x2069)) {
-                                plain.append(String.format("\\u%04x", c));
-                            } else {
-                                plain.appendCodePoint(c);
-                            }
-                        }
-                    }
-                });
-        return plain.toString();
+        return ControlCharacters.escaped(text);
     }
 
     /** The width of the text on a terminal, in columns. */

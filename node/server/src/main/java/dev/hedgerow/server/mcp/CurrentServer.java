@@ -1,5 +1,6 @@
 package dev.hedgerow.server.mcp;
 
+import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolDescription.Effect;
 import io.modelcontextprotocol.common.McpTransportContext;
@@ -296,7 +297,7 @@ final class CurrentServer {
                             "type",
                             "string",
                             "title",
-                            name,
+                            ControlCharacters.escaped(name),
                             "description",
                             "ours: %s, theirs: %s, before: %s"
                                     .formatted(
@@ -330,7 +331,8 @@ final class CurrentServer {
             return String.valueOf(side);
         }
         String value = String.valueOf(fields.get("value"));
-        return fields.containsKey("actor") ? value + " by " + fields.get("actor") : value;
+        return ControlCharacters.escaped(
+                fields.containsKey("actor") ? value + " by " + fields.get("actor") : value);
     }
 
     /** The answer to {@link #question}. A user who declines decides nothing. */

@@ -5,6 +5,7 @@ import dev.hedgerow.api.GraphEndpoints.ListGraphsRequest;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.SchemaEndpoints;
 import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
+import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.net.URLDecoder;
@@ -88,7 +89,8 @@ final class GraphResources {
                         URLDecoder.decode(uri.substring(PREFIX.length()), StandardCharsets.UTF_8),
                         Optional.empty(),
                         false);
-        return String.valueOf(call.send(SchemaEndpoints.SHOW_SCHEMA, request).get("text"));
+        return ControlCharacters.escapedLines(
+                String.valueOf(call.send(SchemaEndpoints.SHOW_SCHEMA, request).get("text")));
     }
 
     String prompt(Task task, Map<String, ?> arguments) {

@@ -8,6 +8,7 @@ import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.StoredQueryEndpoints;
 import dev.hedgerow.api.StoredQueryEndpoints.ListGraphQueriesRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
+import dev.hedgerow.kernel.ControlCharacters;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.server.mcp.ToolAnswer.Content;
@@ -266,7 +267,7 @@ final class StoredTools {
                         name(graph, name),
                         name,
                         query.get("description") instanceof String text
-                                ? text
+                                ? ControlCharacters.escapedLines(text)
                                 : "Runs the stored query '%s' of the graph %s."
                                         .formatted(name, graph),
                         writes ? Effect.DESTROY : Effect.READ,
