@@ -66,7 +66,7 @@ def test_errors_print_no_control_characters() -> None:
         assert error.message == HOSTILE
 
 
-def test_result_prints_no_control_characters_and_keeps_its_values(graph: hedgerow.Graph) -> None:
-    result = graph.query(f"RETURN $v AS `{HOSTILE}`, [$v] AS list", {"v": HOSTILE})
+def test_result_prints_no_control_characters_and_keeps_its_values(shop: hedgerow.Graph) -> None:
+    result = shop.query(f"RETURN $v AS `{HOSTILE}`, [$v] AS list", {"v": HOSTILE})
     assert not FAULT.search(repr(result))
     assert result.rows[0][0] == HOSTILE

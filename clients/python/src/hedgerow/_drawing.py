@@ -8,7 +8,6 @@ from collections.abc import Hashable, Sequence
 from html import escape
 from typing import Any
 
-from ._display import plain
 from ._networkx import ends, entities, identity
 from .values import Edge, Node
 
@@ -31,7 +30,7 @@ def svg(rows: Sequence[Any]) -> str:
     for edge in edges.values() if len(edges) <= _LABELLED_MAX else ():
         middle = sum(at[end] for end in ends(edge)) / 2
         place = f'x="{middle.real:.0f}" y="{middle.imag - 3:.0f}"'
-        shapes.append(f'<text {place} fill="#888" font-size="9">{escape(plain(edge.type[:24]))}</text>')
+        shapes.append(f'<text {place} fill="#888" font-size="9">{escape(edge.type[:24])}</text>')
     shapes += [_circle(node, at[name]) for name, node in nodes.items()]
     return (
         f'<svg viewBox="0 0 {_WIDTH} {_HEIGHT}" width="{_WIDTH}" style="max-width: 100%" role="img"'
@@ -80,7 +79,7 @@ def _arrow(edge: Edge, begin: complex, end: complex) -> str:
         tip = end - _RADIUS * unit
         left, right = (point(tip - unit * complex(8, side)) for side in (3, -3))
         path = f"M{point(begin)} L{point(tip)} M{left} L{point(tip)} L{right}"
-    return f'<path d="{path}" fill="none" stroke="#999"><title>{escape(plain(edge.type))}</title></path>'
+    return f'<path d="{path}" fill="none" stroke="#999"><title>{escape(edge.type)}</title></path>'
 
 
 def _circle(node: Node, at: complex) -> str:
@@ -88,7 +87,7 @@ def _circle(node: Node, at: complex) -> str:
     name = str(node.key) if node.caption is None else node.caption
     shown = name if len(name) <= 24 else name[:23] + "…"
     return (
-        f'<g transform="translate({at.real:.0f} {at.imag:.0f})"><title>{escape(plain(node.type))}</title>'
+        f'<g transform="translate({at.real:.0f} {at.imag:.0f})"><title>{escape(node.type)}</title>'
         f'<circle r="{_RADIUS}" fill="hsl({hue} 55% 55%)"/>'
-        f'<text y="22" fill="currentColor">{escape(plain(shown))}</text></g>'
+        f'<text y="22" fill="currentColor">{escape(shown)}</text></g>'
     )

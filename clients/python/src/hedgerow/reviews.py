@@ -41,7 +41,7 @@ class ChangeGroups:
     next: str | None = None
 
     def __repr__(self) -> str:
-        groups = (plain_lines(f"{each.id}  {each.text}") for each in self.groups)
+        groups = (f"{plain(each.id)}  {plain_lines(each.text)}" for each in self.groups)
         lines = [plain(counts_text(self.summary)), *groups]
         return "\n".join([*lines, "…"] if self.next else lines)
 

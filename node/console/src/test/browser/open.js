@@ -135,4 +135,47 @@ await step("the schema view has the rules, and one box for nodes with two labels
     await checkAccessibility("open-schema");
 });
 
+await api("POST", "/v1/graphs", { name: "texts" });
+const texts = (at, cypher, parameters) => api("POST", "/v1/graphs/texts/query", { at, cypher, parameters });
+await texts(
+    "main",
+    "CREATE (:Person {name: 'Sam', summary: 'Sam works in payments, and prefers written proposals.', plan: 'First this. Then that.'})",
+);
+await api("POST", "/v1/graphs/texts/branches", { name: "agent" });
+await texts("main", "MATCH (p) SET p.summary = 'Sam is on leave.'");
+await texts(
+    "agent",
+    "MATCH (p) SET p.summary = $summary, p.plan = $plan CREATE (:Episode {name: 'Call', content: $content, blank: $blank})",
+    {
+        summary: "Sam leads payments.\nSince May.",
+        plan: "First this.\nThen that.",
+        content: "user: Where are the logs?\nassistant: In C:\\new\\table.\n\n- EU: done\u202e",
+        blank: `a${"\n".repeat(200)}the end`,
+    },
+);
+const proposed = await api("POST", "/v1/graphs/texts/reviews", { from: "agent", title: "What I learned" });
+
+await step("texts have their line breaks and backslashes, and conflicting ones are no headlines", async () => {
+    await page.goto(link(`/g/texts/reviews/${proposed.id}`));
+    const field = (name) => page.locator(".fields > div", { has: page.getByText(name, { exact: true }) }).locator("dd");
+    assert.equal(
+        await field("content").innerText(),
+        "user: Where are the logs?\nassistant: In C:\\new\\table.\n\n- EU: done\\u{202E}",
+    );
+    assert.ok((await field("blank").boundingBox()).height < 300, "empty lines do not fill the page");
+    await field("blank").getByRole("button", { name: "Show all" }).waitFor();
+    const side = page.locator(".side-value > *", { hasText: "Since May" });
+    assert.equal(await side.innerText(), "Sam leads payments.\nSince May.");
+    assert.equal(await side.evaluate((each) => getComputedStyle(each).fontWeight), "400");
+    await checkAccessibility("texts");
+});
+
+await step("the list of branches names their reviews", async () => {
+    await page.goto(link("/g/texts/branches"));
+    await page.locator(".branch-row", { hasText: /agent.*in review\s+What I learned/ }).click();
+    const review = page.getByRole("link", { name: "Open the review for main" });
+    assert.ok((await review.getAttribute("href")).endsWith(proposed.id));
+    await checkAccessibility("branch-reviews");
+});
+
 await end();

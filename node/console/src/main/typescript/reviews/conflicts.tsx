@@ -12,6 +12,7 @@ import { isSingleKey } from "../overlays";
 import { type Take, decide } from "./data";
 import { isTypable, parsed, parsedLike } from "./input";
 import { differing } from "./neighbourhood";
+import { Text, escaped } from "./text";
 
 /** Of a whole row, a side lists all changed properties, and others up to this number. */
 const PROPERTIES = 6;
@@ -25,6 +26,9 @@ function entity(conflict: Conflict): [string, string] {
 
 /** The value of a side. For a whole row it is the row, or that it was deleted. */
 function shown(conflict: Conflict, value: Json): ReactNode {
+    if (conflict.property && typeof value === "string") {
+        return <Text of={escaped(value) || "“”"} />;
+    }
     if (conflict.property) {
         return value === null ? <span className="null">null</span> : brief(value);
     }
@@ -209,7 +213,7 @@ function OpenConflict({ item, next, ...options }: ConflictOptions & { item: Revi
                         onKeyDown={(event) => event.key === "Enter" && void resolve()}
                     />
                 ) : (
-                    <span className="muted">
+                    <span className="muted ellipsis">
                         {take ? (
                             <>
                                 Result: <code>{result}</code>

@@ -8,6 +8,7 @@ import { isSingleKey } from "../overlays";
 import { AllValues } from "../query/vector";
 import { EditableValue } from "./edit";
 import { isTypable } from "./input";
+import { Text, beginning, hasLines } from "./text";
 
 const SIGNS = {
     insert: { sign: "+", tone: "added", word: "new" },
@@ -15,8 +16,9 @@ const SIGNS = {
     delete: { sign: "−", tone: "removed", word: "deleted" },
 };
 
-/** Characters of a value that are shown at once. */
+/** Characters and lines of a value that are shown at once. */
 const SHOWN = 500;
+const LINES = 12;
 
 export interface RowOptions {
     graph: string;
@@ -48,7 +50,7 @@ export const LeaveOutButton = ({ what, onClick }: { what: string; onClick: () =>
 
 const Name = ({ of }: { of: Caption }) => (
     <>
-        <bdi>{of.text}</bdi> {of.key && <code className="chip warn">{of.key}</code>}
+        <Text of={of.text} inline /> {of.key && <code className="chip warn">{of.key}</code>}
     </>
 );
 
@@ -60,11 +62,12 @@ const End = ({ of }: { of: Caption }) => (
 
 function Value({ kind, text }: { kind: ChangedField["kind"]; text: string }) {
     const [isWhole, setWhole] = useState(false);
-    const isCut = !isWhole && text.length > SHOWN;
-    const shown = isCut ? `${text.slice(0, SHOWN)}… ` : text;
+    const first = beginning(text, SHOWN, kind === "text" ? LINES : Infinity);
+    const isCut = !isWhole && first !== text;
+    const shown = isCut ? `${first}… ` : text;
     return (
         <>
-            {kind === "text" ? <bdi>{shown || "“”"}</bdi> : <code>{shown}</code>}
+            {kind === "text" ? <Text of={shown || "“”"} /> : <code>{shown}</code>}
             {isCut && (
                 <Button small onClick={() => setWhole(true)}>
                     Show all
@@ -115,7 +118,7 @@ function Field({ change, field, options }: { change: Change; field: ChangedField
         (Object.hasOwn(change.data!, name) || Object.hasOwn(change.before!, name)) &&
         (!schema.open || isTypable(change.data?.[name] ?? null));
     const now = <Value kind={after === undefined ? "value" : kind} text={after ?? "null"} />;
-    const isShort = !words && (after?.length ?? 0) <= SHOWN;
+    const isShort = !words && (after?.length ?? 0) <= SHOWN && !hasLines(after ?? "");
     return (
         <>
             {words?.map(({ op, text }, index) => {
@@ -160,7 +163,7 @@ export function ChangeRow({
     const naming = isUpdate || second ? undefined : fields.find((each) => (each.after ?? each.before) === first.text);
     const shown = fields.filter((each) => each !== naming);
     const isMinor = ({ kind, before, after }: ChangedField) =>
-        !isUpdate && (kind !== "text" || (after ?? before)!.length < 24);
+        !isUpdate && (kind !== "text" || ((after ?? before)!.length < 24 && !hasLines((after ?? before)!)));
     const isFolded = ({ kind }: ChangedField) => !isUpdate && kind === "identifier";
     const folded = shown.filter(isFolded);
     const list = (some: ChangedField[]) =>

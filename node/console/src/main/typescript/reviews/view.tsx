@@ -17,6 +17,10 @@ import { EndCard, MergeCard, NoEffectCard } from "./merge";
 
 const COMMITS = 8;
 
+/** A title that was taken from the first line of the message is not repeated. */
+const explanation = ({ title, message }: Review): string =>
+    `${message}\n`.startsWith(`${title}\n`) ? message.slice(title.length).trim() : message;
+
 /** The commits of the branch that the target does not have. */
 function CommitCard({ graph, branch, ahead }: { graph: string; branch: string; ahead: number }) {
     const commits =
@@ -69,7 +73,7 @@ function Heading({ review }: { review: Review }) {
                     opened <Time of={review.createdAt} />
                 </span>
             </p>
-            {review.message && review.message !== review.title && <p className="message">{review.message}</p>}
+            {explanation(review) && <p className="message">{explanation(review)}</p>}
             {review.state === "returned" && review.returned && (
                 <p className="message returned">
                     <b>{review.returned.actor}</b> sent it back: {review.returned.message}

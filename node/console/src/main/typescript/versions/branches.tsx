@@ -1,7 +1,7 @@
 /** The branches of a graph, with what each has that its parent lacks. */
 import { type FormEvent, useState } from "react";
 import { GitPullRequestArrow, History, Lock, LockOpen, Plus, SquareTerminal, Table2, Trash2 } from "lucide-react";
-import type { Branch } from "../base/api";
+import type { Branch, Review } from "../base/api";
 import { client, graphPath, useBranches, useCaller } from "../base/data";
 import { dayAndTime, count, plural } from "../base/format";
 import { Button, Chip, Failure, Link, Loaded, Time } from "../base/parts";
@@ -9,14 +9,22 @@ import { go } from "../base/place";
 import { newKey, request } from "../base/request";
 import { Dialog } from "../dialog";
 import { Page } from "../frame";
-import { reviewPath } from "../reviews/data";
+import { reviewPath, useReviews } from "../reviews/data";
 import { Difference } from "./difference";
 import { Rules } from "./rules";
 import { TagList } from "./tags";
 
 const branchPath = (graph: string, name: string): string => `${graphPath(graph)}/branches/${encodeURIComponent(name)}`;
 
-function BranchDetails({ graph, branch, branches }: { graph: string; branch: Branch; branches: Branch[] }) {
+interface BranchOptions {
+    graph: string;
+    branch: Branch;
+    branches: Branch[];
+    /** Those that ask for its merge, and have not ended. */
+    reviews: Review[];
+}
+
+function BranchDetails({ graph, branch, branches, reviews }: BranchOptions) {
     const { name } = branch;
     // a branch that starts at a tag can outlive its parent
     const parent = branches.find((each) => each.name === branch.parent)?.name;
@@ -38,7 +46,12 @@ function BranchDetails({ graph, branch, branches }: { graph: string; branch: Bra
     return (
         <div className="version-details">
             <div className="row">
-                {parent && branch.ahead > 0 && (
+                {reviews.map(({ id, into }) => (
+                    <Link key={id} to={{ view: "review", graph, id }} className="button small">
+                        <GitPullRequestArrow /> Open the review for {into}
+                    </Link>
+                ))}
+                {parent && branch.ahead > 0 && !reviews.some((each) => each.into === parent) && (
                     <Button small onClick={() => act(review)}>
                         <GitPullRequestArrow /> Review
                     </Button>
@@ -120,7 +133,7 @@ function BranchDetails({ graph, branch, branches }: { graph: string; branch: Bra
 /** The node counts no further. */
 const commits = (number: number): string => (number < 100 ? count(number) : "99+");
 
-function BranchItem(options: { graph: string; branch: Branch; branches: Branch[] }) {
+function BranchItem(options: BranchOptions) {
     const {
         name,
         parent,
@@ -152,7 +165,20 @@ function BranchItem(options: { graph: string; branch: Branch; branches: Branch[]
                     {expiresAt && <Chip title="Unless it gets a commit">expires {dayAndTime(expiresAt)}</Chip>}
                     {deleteOnMerge && <Chip>ends with its merge</Chip>}
                 </span>
-                <span className="muted ellipsis">{last?.message || "No message"}</span>
+                {options.reviews.length === 0 ? (
+                    <span className="muted ellipsis">{last?.message || "No message"}</span>
+                ) : (
+                    <span className="branch-reviews">
+                        {options.reviews.map(({ id, state, title }) => (
+                            <span key={id} className="ellipsis" title={title}>
+                                <Chip tone={state === "open" ? "info" : "warn"}>
+                                    <GitPullRequestArrow /> {state === "open" ? "in review" : "sent back"}
+                                </Chip>{" "}
+                                <bdi>{title}</bdi>
+                            </span>
+                        ))}
+                    </span>
+                )}
                 <span className="muted ellipsis">{last?.actor}</span>
                 <span className="muted time">{last && <Time of={last.at} />}</span>
             </summary>
@@ -215,13 +241,22 @@ const order = (one: Branch, other: Branch): number =>
 
 export default function BranchesView({ graph }: { graph: string }) {
     const branches = useBranches(graph);
+    const reviews = [useReviews(graph, "open"), useReviews(graph, "returned")].flatMap(
+        (each) => each.data?.reviews ?? [],
+    );
     return (
         <Page title="Branches" actions={<NewBranch graph={graph} branches={branches.data?.branches ?? []} />}>
             <Loaded of={branches}>
                 {({ branches: all }) => (
                     <div className="list">
                         {all.toSorted(order).map((each) => (
-                            <BranchItem key={each.name} graph={graph} branch={each} branches={all} />
+                            <BranchItem
+                                key={each.name}
+                                graph={graph}
+                                branch={each}
+                                branches={all}
+                                reviews={reviews.filter(({ from }) => from === each.name)}
+                            />
                         ))}
                     </div>
                 )}
