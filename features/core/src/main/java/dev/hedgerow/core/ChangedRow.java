@@ -6,6 +6,7 @@ import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -204,10 +205,14 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
         if (change.kind() != Change.Kind.UPDATED) {
             return List.of();
         }
-        if (!before.map(State::labels).equals(after.map(State::labels))) {
-            return List.of("labels changed from " + before.map(State::label).orElse(""));
+        var effects = new ArrayList<String>();
+        if (isReplaced()) {
+            effects.add("deleted and created again");
         }
-        return differing().isEmpty() ? List.of("identity changed") : List.of();
+        if (!before.map(State::labels).equals(after.map(State::labels))) {
+            effects.add("labels changed from " + before.map(State::label).orElse(""));
+        }
+        return effects.isEmpty() && differing().isEmpty() ? List.of("identity changed") : effects;
     }
 
     /** What an update does, whichever row it changes, such as {@code seen_at set}. */
