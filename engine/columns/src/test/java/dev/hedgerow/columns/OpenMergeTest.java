@@ -457,6 +457,36 @@ class OpenMergeTest {
     }
 
     @Test
+    void entityThatOutlivesItsDeletionIsNotJoinedWithTheNextOne() {
+        String deletion = "MATCH (s:Seat) DELETE s";
+        var changed = forked("", SEAT, deletion, "MATCH (s:Seat) SET s.meal = 'vegan'");
+        var held = forked("", SEAT, deletion, "MATCH (s:Seat) CREATE (s)-[:GETS]->()");
+        var reverted = forked("", SEAT + ";" + deletion, "", "");
+        for (var open : List.of(changed, held)) {
+            var _ =
+                    open.graph()
+                            .merge(
+                                    MergeRequest.of("main", "dev", "ann")
+                                            .otherwise(new Resolution.Ours()));
+        }
+        var _ =
+                reverted.graph()
+                        .merge(
+                                MergeRequest.of(
+                                                reverted.graph().head("main").toString(),
+                                                "dev",
+                                                "ann")
+                                        .source(MergeRequest.Source.REVERT));
+
+        for (var open : List.of(changed, held, reverted)) {
+            run(open, "main", "MERGE (:Seat {no: 1})");
+            assertThat(conflicts(open))
+                    .extracting(MergeConflict::kind)
+                    .containsExactly(Kind.ID_COLLISION);
+        }
+    }
+
+    @Test
     void rowsKeepTheEntityThatTheyReplaceUnlessItWasDeleted() {
         var open = forked("", "MERGE (:Seat {no: 1})", "", "MATCH (s) SET s.meal = 'vegan'");
         var place = new SourceLocation("ops", 1);

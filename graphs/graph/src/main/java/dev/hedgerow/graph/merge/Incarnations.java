@@ -62,11 +62,16 @@ final class Incarnations {
             @Nullable Map<Integer, Object> base,
             @Nullable Map<Integer, Object> ours,
             @Nullable Map<Integer, Object> theirs) {
-        boolean hasOurs =
-                base != null
+        boolean isOurs = base != null && ours != null && continues(ours, base);
+        // the base of a cherry-pick can be concurrent with ours
+        boolean joinsBase =
+                !isOurs
+                        && base != null
                         && ours != null
-                        && (continues(ours, base)
-                                || (sides.inherited().isPresent() && canJoin(ours, base)));
+                        && sides.inherited().isPresent()
+                        && (theirs == null || !areOne(theirs, ours))
+                        && canJoin(ours, base);
+        boolean hasOurs = isOurs || joinsBase;
         boolean hasTheirs = base != null && theirs != null && continues(theirs, base);
         Map<Integer, Object> common =
                 hasOurs ? as(ours, base) : hasTheirs ? as(theirs, base) : null;
@@ -75,19 +80,13 @@ final class Incarnations {
         }
         boolean areOne =
                 common == null || isUnsettled(base) ? areOne(theirs, ours) : hasOurs && hasTheirs;
-        if (areOne) {
-            return new RowVersions(ref, common, ours, as(ours, theirs));
-        }
         // their entity takes the place of a base that is ours, and never joins it
-        List<UUID> joins = common == null || hasTheirs ? joins(ours, theirs) : List.of();
-        return common == null && canJoin(ours, theirs)
-                ? new RowVersions(
-                        ref,
-                        null,
-                        ours,
-                        as(ours, theirs),
-                        false,
-                        sides.inherited().isEmpty() ? joins : List.of())
+        List<UUID> joins =
+                (areOne ? joinsBase : common == null || hasTheirs)
+                        ? joins(ours, theirs)
+                        : List.of();
+        return areOne || (common == null && canJoin(ours, theirs))
+                ? new RowVersions(ref, common, ours, as(ours, theirs), false, joins)
                 : new RowVersions(ref, common, ours, theirs, true, joins);
     }
 
@@ -154,7 +153,27 @@ final class Incarnations {
                                         type.unique(rule, ref, one).isPresent()
                                                 && type.unique(rule, ref, one)
                                                         .equals(type.unique(rule, ref, other)));
-        return isIdentified && sides.inherited().filter(has -> has.test(ref)).isEmpty();
+        return isIdentified
+                && !hasReturned(one)
+                && !hasReturned(other)
+                && sides.inherited().filter(has -> has.test(ref)).isEmpty();
+    }
+
+    private boolean hasReturned(Map<Integer, Object> row) {
+        return returned(row).stream()
+                .map(rows::retired)
+                .anyMatch(mark ->
+                        MergeSides.has(sides.ours(), mark) || MergeSides.has(sides.theirs(), mark));
+    }
+
+    /**
+     * The id of the row that records that an entity has outlived its deletion. Later merge bases
+     * lack such an entity, but it is not concurrent with the creations that follow the deletion.
+     */
+    static List<UUID> returned(@Nullable Map<Integer, Object> row) {
+        return row == null || incarnation(row).isEmpty()
+                ? List.of()
+                : List.of(new UUID(vertex(row), vertex(row)));
     }
 
     private static List<UUID> joins(Map<Integer, Object> one, Map<Integer, Object> other) {

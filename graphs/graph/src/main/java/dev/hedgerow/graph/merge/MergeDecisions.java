@@ -61,6 +61,7 @@ final class MergeDecisions implements AutoCloseable {
     private final SortedRecords keptRows;
 
     private final SortedRecords keptTargets;
+    private final ExternalSorter joins;
     private boolean deletesNodes;
     private long seen;
 
@@ -78,13 +79,13 @@ final class MergeDecisions implements AutoCloseable {
         keptNodes = new SortedRecords(limits.folder());
         keptRows = new SortedRecords(limits.folder());
         keptTargets = new SortedRecords(limits.folder());
+        joins = new ExternalSorter(limits.folder(), limits.partBytes());
     }
 
     /** Processes every row that has changed on the merged branch. Returns their number. */
     long decide(LoadedTypes types, KeptEdges ends, Violations violations) {
         try (var changed = new ExternalSorter(limits.folder(), limits.partBytes());
-                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes());
-                var joins = new ExternalSorter(limits.folder(), limits.partBytes())) {
+                var byTarget = new ExternalSorter(limits.folder(), limits.partBytes())) {
             threeWayMerge.onJoin(join ->
                     joins.add(
                             LoadedRow.key(join),
@@ -113,16 +114,17 @@ final class MergeDecisions implements AutoCloseable {
                 decide(type, cursor, byTarget, row -> hasEnds(row, ends, violations));
             }
             copy(byTarget, types, LoadedType::number, targets);
-            keepJoins(types, new PeekingCursor(joins.sorted()));
         }
         return seen;
     }
 
-    private void keepJoins(LoadedTypes types, PeekingCursor joins) {
+    private void keepJoins(LoadedTypes types, PeekingCursor sorted) {
         for (LoadedType type : types.nodes()) {
             byte[] last = {};
-            for (var next = joins.peek(type.head()); next != null; next = joins.peek(type.head())) {
-                joins.skip();
+            for (var next = sorted.peek(type.head());
+                    next != null;
+                    next = sorted.peek(type.head())) {
+                sorted.skip();
                 if (!Arrays.equals(next.key(), last)) {
                     keptRows.add(type.type(), next.key(), next.value());
                 }
@@ -178,6 +180,7 @@ final class MergeDecisions implements AutoCloseable {
      * @param held the nodes of a type that stay because the target branch has added edges to them
      */
     void keepEdges(LoadedTypes types, KeptEdges edges, Function<LoadedType, PeekingCursor> held) {
+        keepJoins(types, new PeekingCursor(joins.sorted()));
         var edgeTypes = new HashMap<Integer, LoadedType>();
         types.edges().forEach(type -> edgeTypes.put(type.type().number(), type));
         try (var bySource = new ExternalSorter(limits.folder(), limits.partBytes());
@@ -381,7 +384,8 @@ final class MergeDecisions implements AutoCloseable {
         try (rows;
                 keptNodes;
                 keptRows;
-                keptTargets) {
+                keptTargets;
+                joins) {
             targets.close();
         }
     }

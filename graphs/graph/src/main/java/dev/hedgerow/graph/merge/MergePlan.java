@@ -92,10 +92,6 @@ public final class MergePlan {
             versions.put(ref, row);
             changeSet.set(entry, threeWayMerge.merge(row));
         }
-        for (NodeRef join : joins) {
-            take(Sizes.of(join.tuple()));
-            changeSet.set(ours.take(join, LoadedRow.MERGE_PLACE), Incarnations.row(join));
-        }
         var goneWithEdges = new ArrayList<NodeRef>();
         for (StagedEntity entry : List.copyOf(changeSet.all())) {
             if (entry.isGone() && entry.ref() instanceof NodeRef node && !canDelete(entry, node)) {
@@ -111,6 +107,10 @@ public final class MergePlan {
                     && ours.exists(node)) {
                 keptEdges.of(node, this::keep);
             }
+        }
+        for (NodeRef join : joins) {
+            take(Sizes.of(join.tuple()));
+            changeSet.set(ours.take(join, LoadedRow.MERGE_PLACE), Incarnations.row(join));
         }
     }
 

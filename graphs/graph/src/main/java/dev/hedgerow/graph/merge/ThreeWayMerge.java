@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ final class ThreeWayMerge {
     private final Violations violations;
     private final Conflicts conflicts;
     private final Collisions collisions;
+    private final boolean isRevert;
     private Consumer<Ref.NodeRef> joins = _ -> {};
 
     /**
@@ -73,6 +75,7 @@ final class ThreeWayMerge {
 
         this.violations = violations;
         this.conflicts = new Conflicts(rowMapper, request, violations, listing);
+        this.isRevert = request.source() == MergeRequest.Source.REVERT;
         this.collisions = new Collisions(sides, conflicts.isOfBranches(), this::settleCollision);
     }
 
@@ -120,6 +123,15 @@ final class ThreeWayMerge {
      */
     @Nullable Map<Integer, Object> merge(RowVersions row) {
         Map<Integer, Object> merged = choose(row);
+        // a cherry-pick that changes nothing makes no commit
+        if (!row.areTwo() && (conflicts.isOfBranches() || !Objects.equals(merged, row.ours()))) {
+            record(row.joins());
+        }
+        if (isRevert
+                ? row.ours() == null
+                : row.base() != null && (row.ours() == null || row.theirs() == null)) {
+            recordReturn(row, merged);
+        }
         return merged == null ? null : checked(row.ref(), merged);
     }
 
@@ -137,9 +149,7 @@ final class ThreeWayMerge {
                 || !collisions.accept(row)) {
             return ours;
         }
-        if (!row.areTwo()) {
-            join(row);
-        } else if (base != null && row.joins().isEmpty()) {
+        if (row.areTwo() && base != null && row.joins().isEmpty()) {
             return theirs;
         }
         if (Objects.equals(ours, base) || Objects.equals(ours, theirs)) {
@@ -166,13 +176,22 @@ final class ThreeWayMerge {
                 wholeRow(row, MergeConflict.Kind.ID_COLLISION, problem)
                         instanceof Resolution.Theirs;
         if (takesTheirs) {
-            join(row);
+            record(row.joins());
+        } else {
+            recordReturn(row, row.ours());
         }
         return takesTheirs;
     }
 
-    private void join(RowVersions row) {
-        row.joins().stream()
+    private void recordReturn(RowVersions row, @Nullable Map<Integer, Object> kept) {
+        // only the merge of a branch takes the deletion into the history of the target
+        if (rowMapper.of(row.ref()).isOpen() && (conflicts.isOfBranches() || row.ours() == null)) {
+            record(Incarnations.returned(kept));
+        }
+    }
+
+    private void record(List<UUID> ids) {
+        ids.stream()
                 .map(rowMapper::retired)
                 .filter(each -> !MergeSides.has(sides.ours(), each))
                 .forEach(joins);
@@ -395,8 +414,12 @@ final class ThreeWayMerge {
      * Whether their version replaces the whole row. Without a resolution, the conflict is recorded.
      */
     boolean settleWhole(RowVersions row, String problem) {
-        return wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)
-                instanceof Resolution.Theirs;
+        if (wholeRow(row, MergeConflict.Kind.DELETED_AND_CHANGED, problem)
+                instanceof Resolution.Theirs) {
+            return true;
+        }
+        recordReturn(row, row.ours());
+        return false;
     }
 
     /** The choice for a conflict of whole rows; null if there is none. */
