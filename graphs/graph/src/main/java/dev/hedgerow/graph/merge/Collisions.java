@@ -69,7 +69,7 @@ final class Collisions {
     private boolean isUntouched(RowVersions row) {
         return Objects.equals(row.ours(), row.base())
                 && !(row.ref() instanceof NodeRef node
-                        && KeptEdges.anyEdge(sides, sides.ours(), node, this::isChangedHere));
+                        && sides.anyEdge(sides.ours(), node, this::isChangedHere));
     }
 
     private boolean isChangedHere(Ref edge) {

@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +34,24 @@ final class Incarnations {
     /** A search that reads more joins than this takes two incarnations for two entities. */
     private static final int JOINS_MAX = 10_000;
 
-    private final MergeSides sides;
+    private final List<BranchOverlay> sides;
     private final RowMapper rows;
+    private final Optional<Predicate<Ref>> inherited;
     private final Ref ref;
 
-    private Incarnations(MergeSides sides, Ref ref) {
-        this.sides = sides;
-        this.rows = sides.rows();
+    /**
+     * @param inherited only for a cherry-pick or revert: whether both sides have a row from their
+     *     common history
+     */
+    Incarnations(
+            BranchOverlay ours,
+            BranchOverlay theirs,
+            RowMapper rows,
+            Optional<Predicate<Ref>> inherited,
+            Ref ref) {
+        this.sides = List.of(ours, theirs);
+        this.rows = rows;
+        this.inherited = inherited;
         this.ref = ref;
     }
 
@@ -46,12 +59,18 @@ final class Incarnations {
      * The versions as a merge compares them. Those of one entity have one incarnation, and a base
      * that both sides have deleted is absent.
      */
-    static RowVersions aligned(MergeSides sides, RowVersions row) {
-        boolean isDerived =
-                isDerived(row.base()) || isDerived(row.ours()) || isDerived(row.theirs());
-        return isDerived && sides.rows().of(row.ref()).isOpen()
-                ? new Incarnations(sides, row.ref()).align(row.base(), row.ours(), row.theirs())
-                : row;
+    RowVersions aligned(
+            @Nullable Map<Integer, Object> base,
+            @Nullable Map<Integer, Object> ours,
+            @Nullable Map<Integer, Object> theirs) {
+        boolean isDerived = isDerived(base) || isDerived(ours) || isDerived(theirs);
+        return isDerived && rows.of(ref).isOpen()
+                ? align(base, ours, theirs)
+                : new RowVersions(ref, base, ours, theirs);
+    }
+
+    private boolean isRecorded(Ref mark) {
+        return sides.stream().anyMatch(side -> side.get(space -> space.row(mark)).isPresent());
     }
 
     private static boolean isDerived(@Nullable Map<Integer, Object> row) {
@@ -68,7 +87,7 @@ final class Incarnations {
                 !isOurs
                         && base != null
                         && ours != null
-                        && sides.inherited().isPresent()
+                        && inherited.isPresent()
                         && (theirs == null || !areOne(theirs, ours))
                         && canJoin(ours, base);
         boolean hasOurs = isOurs || joinsBase;
@@ -79,13 +98,13 @@ final class Incarnations {
             return new RowVersions(ref, common, ours, theirs);
         }
         boolean areOne =
-                common == null || isUnsettled(base) ? areOne(theirs, ours) : hasOurs && hasTheirs;
+                (common == null || isUnsettled(base)) ? areOne(theirs, ours) : hasOurs && hasTheirs;
         // their entity takes the place of a base that is ours, and never joins it
         List<UUID> joins =
-                (areOne ? joinsBase : common == null || hasTheirs)
+                (areOne ? joinsBase : (common == null || hasTheirs))
                         ? joins(ours, theirs)
                         : List.of();
-        return areOne || (common == null && canJoin(ours, theirs))
+        return (areOne || (common == null && canJoin(ours, theirs)))
                 ? new RowVersions(ref, common, ours, as(ours, theirs), false, joins)
                 : new RowVersions(ref, common, ours, theirs, true, joins);
     }
@@ -112,10 +131,10 @@ final class Incarnations {
             long next = open.remove();
             // many branches can have joined one entity of main, so a point read comes first
             Ref direct = rows.retired(new UUID(next, wanted));
-            if (MergeSides.has(sides.ours(), direct) || MergeSides.has(sides.theirs(), direct)) {
+            if (isRecorded(direct)) {
                 return true;
             }
-            for (BranchOverlay side : List.of(sides.ours(), sides.theirs())) {
+            for (BranchOverlay side : sides) {
                 for (Entry join : joinsOf(side, next)) {
                     var key = (Ref.NodeRef) GraphKeys.ref(rows.of(direct).type(), join.key());
                     long joined =
@@ -156,14 +175,11 @@ final class Incarnations {
         return isIdentified
                 && !hasReturned(one)
                 && !hasReturned(other)
-                && sides.inherited().filter(has -> has.test(ref)).isEmpty();
+                && inherited.filter(has -> has.test(ref)).isEmpty();
     }
 
     private boolean hasReturned(Map<Integer, Object> row) {
-        return returned(row).stream()
-                .map(rows::retired)
-                .anyMatch(mark ->
-                        MergeSides.has(sides.ours(), mark) || MergeSides.has(sides.theirs(), mark));
+        return returned(row).stream().map(rows::retired).anyMatch(this::isRecorded);
     }
 
     /**

@@ -5,16 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.merge.Conflicts.ConflictRow;
 import dev.hedgerow.graph.storage.BranchOverlay;
-import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
-import dev.hedgerow.schema.EdgeType;
-import dev.hedgerow.store.Reader.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 
 /**
  * The edges of a node that one side deleted and the merge keeps. They were deleted only because the
@@ -47,8 +43,7 @@ final class KeptEdges {
     /** Passes the edges that stay with a kept node, and their values. */
     void of(NodeRef kept, BiConsumer<EdgeRef, Map<Integer, Object>> edges) {
         var _ =
-                anyEdge(
-                        sides,
+                sides.anyEdge(
                         survivor(sides.versions(kept)),
                         kept,
                         edge -> {
@@ -81,32 +76,8 @@ final class KeptEdges {
 
     /** Whether an edge of the target branch prevents the deletion of the node. */
     private boolean isHeld(NodeRef node) {
-        return anyEdge(
-                sides, sides.ours(), node, edge -> threeWayMerge.exists(sides.versions(edge)));
-    }
-
-    static boolean anyEdge(
-            MergeSides sides, BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
-        for (EdgeType type : sides.rows().schema().edges()) {
-            boolean leaves = type.from().number() == node.type();
-            if (leaves) {
-                for (Entry entry : state.scan(space -> space.outgoing(type.number(), node.key()))) {
-                    if (test.test(GraphKeys.edge(entry.key()))) {
-                        return true;
-                    }
-                }
-            }
-            if (type.to().number() == node.type()) {
-                for (Entry entry : state.scan(space -> space.incoming(type.number(), node.key()))) {
-                    EdgeRef edge = GraphKeys.incoming(entry.key());
-                    boolean isLoop = leaves && edge.from().equals(edge.to());
-                    if (!isLoop && test.test(edge)) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
+        return sides.anyEdge(
+                sides.ours(), node, edge -> threeWayMerge.exists(sides.versions(edge)));
     }
 
     /** The conflicts; those of deleted nodes also say how many edges depend on the choice. */
@@ -119,8 +90,7 @@ final class KeptEdges {
     private ConflictRow explained(ConflictRow each) {
         var count = new int[1];
         boolean more =
-                anyEdge(
-                        sides,
+                sides.anyEdge(
                         survivor(each.row()),
                         (NodeRef) each.row().ref(),
                         _ -> ++count[0] > COUNTED_MAX);

@@ -5,10 +5,15 @@ import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.migration.DroppedWrites;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
+import dev.hedgerow.graph.storage.GraphKeys;
 import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.graph.storage.Ref.EdgeRef;
+import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Schema;
+import dev.hedgerow.store.Reader.Entry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +50,7 @@ record MergeSides(
             @Nullable Map<Integer, Object> before,
             @Nullable Map<Integer, Object> our,
             @Nullable Map<Integer, Object> their) {
-        return Incarnations.aligned(this, new RowVersions(ref, before, our, their));
+        return new Incarnations(ours, theirs, rows(), inherited, ref).aligned(before, our, their);
     }
 
     private @Nullable Map<Integer, Object> base(Ref ref, Schema to) {
@@ -56,6 +61,30 @@ record MergeSides(
         return state.get(space -> space.row(ref))
                 .map(entry -> schemas.read(state, ref, entry.value(), to))
                 .orElse(null);
+    }
+
+    /** Whether an edge of a node in one of the states passes a test. */
+    boolean anyEdge(BranchOverlay state, NodeRef node, Predicate<EdgeRef> test) {
+        for (EdgeType type : rows().schema().edges()) {
+            boolean leaves = type.from().number() == node.type();
+            if (leaves) {
+                for (Entry entry : state.scan(space -> space.outgoing(type.number(), node.key()))) {
+                    if (test.test(GraphKeys.edge(entry.key()))) {
+                        return true;
+                    }
+                }
+            }
+            if (type.to().number() == node.type()) {
+                for (Entry entry : state.scan(space -> space.incoming(type.number(), node.key()))) {
+                    EdgeRef edge = GraphKeys.incoming(entry.key());
+                    boolean isLoop = leaves && edge.from().equals(edge.to());
+                    if (!isLoop && test.test(edge)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
     }
 
     static boolean has(BranchOverlay state, Ref ref) {

@@ -21,6 +21,8 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +75,16 @@ final class EscapeSequencesTest {
     private final Map<String, String> values = new HashMap<>();
     private LiveServer server;
     private int names;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new LiveServer(folder.resolve("node"));
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
 
     private static List<Command> commands() throws IOException {
         String reference = Files.readString(Repository.file("docs/reference/commands.md"));
@@ -353,38 +365,36 @@ final class EscapeSequencesTest {
     @Test
     void noStringOfACallerControlsTheOutputOfAnyCommand() throws IOException {
         List<Command> commands = commands();
-        try (var started = new LiveServer(folder.resolve("node"))) {
-            server = started;
-            fill();
-            checkDataIsKept();
-            askModel();
-            readAll(commands);
-            for (Command command : commands) {
-                for (String label :
-                        Stream.concat(command.parameters().stream(), command.options().stream())
-                                .distinct()
-                                .toList()) {
-                    if (!UNIFORM.matcher(label).matches()
-                            && run(words(command, label)).code() == 0
-                            && command.text().matches("review (close|return|merge)|merge")) {
-                        readAll(
-                                commands.stream()
-                                        .filter(each -> each.text().startsWith("review"))
-                                        .toList());
-                        propose();
-                    }
+
+        fill();
+        checkDataIsKept();
+        askModel();
+        readAll(commands);
+        for (Command command : commands) {
+            for (String label :
+                    Stream.concat(command.parameters().stream(), command.options().stream())
+                            .distinct()
+                            .toList()) {
+                if (!UNIFORM.matcher(label).matches()
+                        && run(words(command, label)).code() == 0
+                        && command.text().matches("review (close|return|merge)|merge")) {
+                    readAll(
+                            commands.stream()
+                                    .filter(each -> each.text().startsWith("review"))
+                                    .toList());
+                    propose();
                 }
             }
-            readAll(commands);
-            values.putAll(Map.of("GRAPH", "typed", "TYPE", BIDI, "KEY", HOSTILE));
-            readAll(
-                    commands.stream()
-                            .filter(each -> each.parameters().toString().contains("GRAPH"))
-                            .toList());
-            run(List.of("query", "g", HOSTILE, "--verbose"));
-            run(List.of("review", "show", HOSTILE, HOSTILE));
-            run(List.of("log", "g", "--limit", HOSTILE));
         }
+        readAll(commands);
+        values.putAll(Map.of("GRAPH", "typed", "TYPE", BIDI, "KEY", HOSTILE));
+        readAll(
+                commands.stream()
+                        .filter(each -> each.parameters().toString().contains("GRAPH"))
+                        .toList());
+        run(List.of("query", "g", HOSTILE, "--verbose"));
+        run(List.of("review", "show", HOSTILE, HOSTILE));
+        run(List.of("log", "g", "--limit", HOSTILE));
 
         assertThat(faults).isEmpty();
         assertThat(commands).hasSizeGreaterThan(150);
