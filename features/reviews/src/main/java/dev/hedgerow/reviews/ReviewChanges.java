@@ -168,7 +168,8 @@ final class ReviewChanges {
         Review review = reviews.find(graph, id);
         Optional<CommitTimestamp> merged = review.end().flatMap(ReviewUseCases.End::commit);
         if (merged.isPresent()) {
-            // what it has changed is what its commit does to the state before
+            // what it has changed is what its commit does to the state before, whichever commit of
+// the target a reader has seen while it was open
             MergeRequest pick =
                     MergeRequest.of(merged.get().toString(), review.into(), review.author())
                             .source(MergeRequest.Source.CHERRY_PICK);
@@ -176,9 +177,7 @@ final class ReviewChanges {
                     principal,
                     graph,
                     pick,
-                    Optional.of(
-                            into.map(GraphUseCases::commit)
-                                    .orElse(new CommitTimestamp(merged.get().value() - 1))),
+                    Optional.of(new CommitTimestamp(merged.get().value() - 1)),
                     opened -> work.apply(opened, pick));
         }
         MergeRequest merge =
