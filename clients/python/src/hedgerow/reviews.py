@@ -108,6 +108,8 @@ class Reviews:
             with_dependents: Lets the rows go too that cannot stay without these.
         """
         body = {"ids": ids, "ifFrom": if_from, "reason": reason, "withDependents": with_dependents}
+        if isinstance(review, Review) and review.effect and review.effect.from_commit == if_from:
+            body["ifDecisions"] = review.effect.decisions
         call = Call("POST", self._path(_id(review), "leave-out"), body=body, key=new_key())
         result = self._transport.json(call)
         if "commit" not in result:
@@ -148,7 +150,7 @@ class Reviews:
         """Merges the branch. Given a review, only with the changes and decisions that it shows.
 
         Given an id, or an ``if_from`` after :meth:`leave_out`, the merge fails if its target has
-        changed the effect since the review was opened.
+        changed the effect since the review was opened or trimmed.
         If a check of the graph fails, this needs a ``reason``.
         """
         effect = review.effect if isinstance(review, Review) else None

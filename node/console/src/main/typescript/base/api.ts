@@ -1165,6 +1165,8 @@ export interface LeaveOut {
     ids: string[];
     /** The head of the merged branch that you have seen */
     ifFrom: string;
+    /** The `decisions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening. */
+    ifDecisions?: string;
     /** For the author */
     reason?: string;
     /** Whether other rows may go that depend on these */
@@ -2050,7 +2052,7 @@ export interface Review {
     state: "open" | "returned" | "merged" | "closed";
     /** The last time that a reviewer gave it back to its author */
     returned?: ReviewReturn;
-    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and for the last reviews of a list that takes long. */
+    /** What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in a list if it takes long. */
     effect?: ReviewEffect;
     /** Who merged or closed it */
     endedBy?: string;

@@ -60,6 +60,9 @@ const End = ({ of }: { of: Caption }) => (
     </>
 );
 
+/** The properties that a caption stands for. Any other one is listed, so that its name is seen. */
+const NAMING = ["name", "title", "label", "id"];
+
 /** Whether long values start uncut, as those of checks and stored queries do. */
 const Uncut = createContext(false);
 
@@ -163,7 +166,10 @@ export function ChangeRow({
     const { id, label, nodes, fields, subject } = change.view!;
     const [first, second] = [nodes[0]!, nodes[1]];
     const isUpdate = change.op === "update";
-    const naming = isUpdate || second ? undefined : fields.find((each) => (each.after ?? each.before) === first.text);
+    const naming =
+        isUpdate || second
+            ? undefined
+            : fields.find((each) => NAMING.includes(each.name) && (each.after ?? each.before) === first.text);
     const shown = fields.filter((each) => each !== naming);
     const isMinor = ({ kind, before, after }: ChangedField) =>
         !isUpdate && (kind !== "text" || ((after ?? before)!.length < 24 && !hasLines((after ?? before)!)));

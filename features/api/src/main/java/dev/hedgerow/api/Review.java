@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code open}, {@code returned}, {@code merged} or {@code closed}
  * @param returned the last time that a reviewer gave it back to its author
  * @param effect what the merge would do now, with the stored decisions. Absent if the review has
- *     ended, while the node is too busy, and for the last reviews of a list that takes long.
+ *     ended, while the node is too busy, and in a list if it takes long.
  * @param endedBy who merged or closed it
  * @param reason why it was closed without a merge
  * @param merged the commit of the merge
@@ -207,12 +207,15 @@ public record Review(
      *
      * @param ids of rows or groups
      * @param ifFrom the head of the merged branch that you have seen
+     * @param ifDecisions the {@code decisions} that you have seen. A merge without a digest is then
+     *     bound to the rest of that effect, and no longer to that of the opening.
      * @param reason for the author
      * @param withDependents whether other rows may go that depend on these
      */
     public record LeaveOut(
             @Constraint(min = 1, max = 1000) List<String> ids,
             String ifFrom,
+            Optional<String> ifDecisions,
             @Constraint(max = 2000) Optional<String> reason,
             @Constraint(byDefault = "false") Optional<Boolean> withDependents) {}
 

@@ -53,7 +53,8 @@ public interface ReviewEndpoints {
      * The request of {@link #LIST_REVIEW_CHANGES}.
      *
      * @param group lists only the rows of the group, or the row, with this id
-     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A merged review always has the one before its merge.
+     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A
+     *     merged review always has the one before its merge.
      */
     record ListReviewChangesRequest(
             String graph,
@@ -76,7 +77,8 @@ public interface ReviewEndpoints {
      * The request of {@link #LIST_REVIEW_GROUPS}.
      *
      * @param label lists only groups with rows of this entry of the summary
-     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A merged review always has the one before its merge.
+     * @param intoCommit of an earlier page, so that later commits of {@code into} do not count. A
+     *     merged review always has the one before its merge.
      */
     record ListReviewGroupsRequest(
             String graph,

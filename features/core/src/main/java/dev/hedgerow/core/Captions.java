@@ -185,7 +185,7 @@ public final class Captions {
      * The property that names a node: the configured one, a usual one, a unique one, or its main
      * text.
      */
-    private Optional<String> property(ChangedRow.State node) {
+    Optional<String> property(ChangedRow.State node) {
         Map<String, Object> values = node.properties();
         Predicate<String> isSet =
                 name ->
@@ -207,6 +207,25 @@ public final class Captions {
                                 .filter(name -> values.get(name) instanceof String)
                                 .filter(isReadable)
                                 .max(byLength));
+    }
+
+    /** Whether a reader expects the caption of a node to be this property. */
+    boolean isUsual(ChangedRow node, String property) {
+        return NAMING.contains(property)
+                || node.last().labels().stream().map(properties::get).anyMatch(property::equals)
+                || (!node.isOpen() && node.last().unique().contains(property));
+    }
+
+    /** The {@link #line} of a changed node, and its earlier caption if an update replaces that. */
+    public String line(ChangedRow node) {
+        NodeKey key = node.nodes().getFirst();
+        return line(key)
+                + node.before()
+                        .flatMap(old -> property(old).map(old.properties()::get))
+                        .map(value -> ValueTexts.cut(String.valueOf(value), LENGTH_MAX))
+                        .filter(old -> !old.equals(text(key)))
+                        .map(old -> " (was %s)".formatted(ValueTexts.of(old)))
+                        .orElse("");
     }
 
     private String text(NodeKey key, ChangedRow.State node) {

@@ -37,6 +37,7 @@ public final class ChangeViews {
     private static final int FIELDS_MAX = 12;
 
     private static final int SHORT = 40;
+    private static final double PARALLEL = 0.99;
     private static final Pattern MARKER = Pattern.compile("\\[-|-]|\\{\\+|\\+}");
 
     private ChangeViews() {}
@@ -83,7 +84,7 @@ public final class ChangeViews {
                 nodes,
                 fields,
                 subject,
-                details(row, nodes, fields));
+                details(row, captions, nodes, fields));
     }
 
     private static void addOfRow(
@@ -119,7 +120,19 @@ public final class ChangeViews {
                                 ? ValueTexts.escaped((String) value)
                                 : ValueTexts.of(value);
         Optional<String> was = Optional.ofNullable(before).map(shown);
-        Optional<String> is = Optional.ofNullable(after).map(shown);
+        Optional<Double> similarity =
+                vectors.size() == 2
+                        ? ValueTexts.cosine(vectors.getFirst(), vectors.getLast())
+                        : Optional.empty();
+        // the cosine of a vector that was only scaled would say that nothing has changed
+        String scale =
+                similarity
+                        .filter(cosine -> cosine > PARALLEL)
+                        .map(_ -> ValueTexts.scale(vectors.getFirst(), vectors.getLast()))
+                        .filter(factor -> factor < PARALLEL || 1 / factor < PARALLEL)
+                        .map(factor -> String.format(Locale.ROOT, " × %.3g", factor))
+                        .orElse("");
+        Optional<String> is = Optional.ofNullable(after).map(shown).map(text -> text + scale);
         // two long lists that are cut can look the same, so they get a diff too
         boolean isLong =
                 kind.equals("value")
@@ -135,9 +148,7 @@ public final class ChangeViews {
                         : isLong
                                 ? ValueTexts.words(was.get(), is.orElseThrow(), text -> text)
                                 : Optional.empty(),
-                vectors.size() == 2
-                        ? ValueTexts.cosine(vectors.getFirst(), vectors.getLast())
-                        : Optional.empty());
+                similarity);
     }
 
     /**
@@ -184,21 +195,25 @@ public final class ChangeViews {
                 : text(field, isEdit ? Change.Kind.UPDATED : Change.Kind.INSERTED, VALUE_MAX);
     }
 
-    private static String details(ChangedRow row, List<Caption> nodes, List<Field> fields) {
+    private static String details(
+            ChangedRow row, Captions captions, List<Caption> nodes, List<Field> fields) {
         Change.Kind kind = row.change().kind();
-        // the caption of a new or deleted node is not repeated
         var others = new ArrayList<>(fields);
+        var parts = new ArrayList<String>();
+        // the caption of a new or deleted node is not repeated
         if (kind != Change.Kind.UPDATED && nodes.size() == 1) {
-            fields.stream()
-                    .filter(field ->
-                            field.after()
-                                    .or(field::before)
-                                    .equals(Optional.of(nodes.getFirst().text())))
-                    .findFirst()
-                    .ifPresent(others::remove);
+            String caption = nodes.getFirst().text();
+            captions.property(row.last())
+                    .filter(name ->
+                            others.removeIf(field ->
+                                    field.name().equals(ValueTexts.escaped(name))
+                                            && field.after()
+                                                    .or(field::before)
+                                                    .equals(Optional.of(caption))))
+                    .filter(name -> !captions.isUsual(row, name))
+                    .ifPresent(name -> parts.add("as " + ValueTexts.property(name)));
         }
         boolean isWhole = row.change().key().type().equals(Schema.QUERIES);
-        var parts = new ArrayList<String>();
         var named = new ArrayList<String>();
         for (Field field : others) {
             String name = ValueTexts.name(field.name());

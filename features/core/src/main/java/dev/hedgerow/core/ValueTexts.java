@@ -15,6 +15,7 @@ import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,15 +55,29 @@ public final class ValueTexts {
     private ValueTexts() {}
 
     public static String escaped(String text) {
+        return escaped(text, "\\\\");
+    }
+
+    /** The same for a text in a language that has escaped its backslashes itself. */
+    public static String visible(String text) {
+        return escaped(text, "\\");
+    }
+
+    private static String escaped(String text, String backslash) {
         return INVISIBLE
                 .matcher(text)
                 .replaceAll(found ->
                         Matcher.quoteReplacement(
                                 switch (found.group()) {
-                                    case "\\" -> "\\\\";
+                                    case "\\" -> backslash;
                                     case "\n" -> "\\n";
                                     case "\t" -> "\\t";
-                                    default -> "\\u{%X}".formatted(found.group().codePointAt(0));
+                                    default ->
+                                            "\\u{"
+                                                    + Integer.toHexString(
+                                                                    found.group().codePointAt(0))
+                                                            .toUpperCase(Locale.ROOT)
+                                                    + "}";
                                 }));
     }
 
@@ -158,6 +173,11 @@ public final class ValueTexts {
         }
         return Optional.of(dot(one, other) / Math.sqrt(dot(one, one) * dot(other, other)))
                 .filter(Double::isFinite);
+    }
+
+    /** The length of the second vector as a multiple of that of the first. */
+    static double scale(double[] one, double[] other) {
+        return Math.sqrt(dot(other, other) / dot(one, one));
     }
 
     private static double dot(double[] one, double[] other) {

@@ -8,6 +8,7 @@ import dev.hedgerow.graph.Change.Kind;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ReviewIndex.Row;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,7 +70,11 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                         .thenComparing(Signature::effect);
     }
 
-    List<Group> of(List<Row> rows) {
+    /**
+     * @param hasRoom is asked for the bytes of each group
+     * @return empty if there was no room
+     */
+    Optional<List<Group>> of(List<Row> rows, LongPredicate hasRoom) {
         var units = new LinkedHashMap<EntityKey, List<Row>>();
         rows.stream()
                 .filter(row -> !row.isEdge())
@@ -95,19 +101,24 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     .add(unit);
         }
         var groups = new ArrayList<Group>();
-        alike.forEach((signature, all) -> {
-            if (all.size() >= MANY
-                    && all.stream().noneMatch(unit -> isQuery(unit.getFirst().key()))) {
-                groups.add(many(signature, all));
-            } else {
-                all.stream()
-                        .sorted(
-                                Comparator.comparing(
-                                        unit -> captions.text(unit.getFirst().nodes().getFirst())))
-                        .forEach(unit -> groups.add(one(unit)));
+        for (var each : alike.entrySet()) {
+            List<List<Row>> all = each.getValue();
+            Stream<Group> next =
+                    all.size() >= MANY
+                                    && all.stream()
+                                            .noneMatch(unit -> isQuery(unit.getFirst().key()))
+                            ? Stream.of(many(each.getKey(), all))
+                            : all.stream()
+                                    .sorted(
+                                            Comparator.comparing(unit ->
+                                                    captions.text(
+                                                            unit.getFirst().nodes().getFirst())))
+                                    .map(this::one);
+            if (!next.allMatch(group -> groups.add(group) && hasRoom.test(group.bytes()))) {
+                return Optional.empty();
             }
-        });
-        return groups;
+        }
+        return Optional.of(groups);
     }
 
     private static boolean isQuery(EntityKey key) {
@@ -140,7 +151,9 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         var folded = new FoldedRows();
         for (int i = 0; i < firsts.size(); i++) {
             ChangedRow row = reader.apply(firsts.get(i));
-            folded.add(row, "", parts(row, captions::line, Set.of()), i < SAMPLES);
+            Function<NodeKey, String> name =
+                    signature.isEdge() ? captions::line : _ -> captions.line(row);
+            folded.add(row, "", parts(row, name, Set.of()), i < SAMPLES);
         }
         addRelationships(folded, edges, firsts.stream().map(Row::key).collect(Collectors.toSet()));
         var effects = new ArrayList<>(reader.apply(firsts.getFirst()).effectsOnRow());
@@ -224,6 +237,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         public void visit(Key position, Change change, long bytes) {
             ChangedRow row = ChangedRow.of(change);
             if (isQuery(change.key())) {
+                ResourceAccount.current().reserve(2 * bytes);
                 captions.add(row);
                 queries.put(position, Row.of(position, row, bytes, change));
                 return;

@@ -39,6 +39,7 @@ final class FoldedRows {
 
     private final Map<String, Column> columns = new TreeMap<>();
     private final Map<String, Long> rows = new HashMap<>();
+    private final Map<String, String> names = new HashMap<>();
     private long characters;
     private long unnamed;
 
@@ -51,6 +52,11 @@ final class FoldedRows {
         private long rows;
         private long unread;
         private String verb = "";
+
+        /** The last value and its hash: a default is the same object in all rows. */
+        private @Nullable Object last;
+
+        private @Nullable ByteBuffer lastHash;
 
         /** By the hash of the whole value; null once there are too many to list. */
         private @Nullable Map<ByteBuffer, Value> values = new LinkedHashMap<>();
@@ -73,9 +79,9 @@ final class FoldedRows {
         String prefix = owner.isEmpty() ? "" : owner + ".";
         parts.forEach((part, text) ->
                 column(prefix + "(" + part + ")", owner, false, isSample)
-                        .ifPresent(column -> add(column, DISTINCT_MAX, () -> text, () -> text)));
+                        .ifPresent(column -> add(column, DISTINCT_MAX, text, () -> text)));
         for (String name : row.differing()) {
-            column(prefix + ValueTexts.property(name), owner, true, isSample)
+            column(prefix + escaped(name), owner, true, isSample)
                     .ifPresent(column -> {
                         String verb = row.verb(name);
                         column.verb =
@@ -85,15 +91,12 @@ final class FoldedRows {
                         Object value = row.after(name);
                         int max =
                                 row.change().kind() == Kind.DELETED
+                                                || ValueTexts.vector(value).isPresent()
                                         ? 0
                                         : value != null && ValueTexts.isIdentifier(value)
                                                 ? IDENTIFIERS_MAX
                                                 : DISTINCT_MAX;
-                        add(
-                                column,
-                                max,
-                                () -> ValueTexts.of(value),
-                                () -> ChangeViews.outcome(row, name));
+                        add(column, max, value, () -> ChangeViews.outcome(row, name));
                     });
         }
     }
@@ -110,12 +113,24 @@ final class FoldedRows {
         return Optional.of(column);
     }
 
-    private void add(Column column, int max, Supplier<String> whole, Supplier<String> shown) {
+    private String escaped(String property) {
+        return names.size() < COLUMNS_MAX || names.containsKey(property)
+                ? names.computeIfAbsent(property, ValueTexts::property)
+                : ValueTexts.property(property);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void add(Column column, int max, @Nullable Object value, Supplier<String> shown) {
         Map<ByteBuffer, Value> values = column.values;
         if (values == null) {
             return;
         }
-        ByteBuffer hash = ByteBuffer.wrap(Digests.sha256(whole.get()));
+        ByteBuffer hash =
+                column.lastHash != null && column.last == value
+                        ? column.lastHash
+                        : ByteBuffer.wrap(Digests.sha256(ValueTexts.of(value)));
+        column.last = value;
+        column.lastHash = hash;
         Value known = values.get(hash);
         if (known != null) {
             values.put(hash, new Value(known.text(), known.rows() + 1));
@@ -135,7 +150,14 @@ final class FoldedRows {
         return Optional.ofNullable(column.values)
                 .filter(values -> values.size() == 1 && isInAll(column))
                 .map(values -> values.values().iterator().next().text())
-                .filter(text -> text.length() <= SHORT && !text.startsWith("vector("));
+                .filter(text -> text.length() <= SHORT);
+    }
+
+    private boolean varies(Column column) {
+        return column.unread > 0
+                && (column.values == null
+                        || column.values.size() > 1
+                        || (column.isProperty && !isInAll(column)));
     }
 
     private boolean isInAll(Column column) {
@@ -185,12 +207,19 @@ final class FoldedRows {
                 List<String> texts =
                         values.values().stream().map(each -> text(each, values.size())).toList();
                 String line = String.join(", ", texts);
-                (line.length() <= LINE ? List.of(line) : texts)
-                        .forEach(text -> lines.add(title + ": " + text));
+                if (line.length() <= LINE || texts.size() == 1) {
+                    lines.add(title + ": " + line);
+                } else {
+                    lines.add(title + ":");
+                    texts.forEach(text -> lines.add("  " + text));
+                }
             }
         });
         if (unnamed > 0) {
             unread.add(String.format(Locale.ROOT, "%,d values of further properties", unnamed));
+        }
+        if (unread.isEmpty() && columns.values().stream().filter(this::varies).count() > 1) {
+            unread.add("which of these values are in the same row");
         }
         if (!unread.isEmpty()) {
             lines.add(unread.stream().collect(Collectors.joining(", ", "Unread: ", "")));

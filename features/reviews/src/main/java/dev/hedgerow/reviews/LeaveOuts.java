@@ -18,12 +18,11 @@ import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.RevertTo;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -43,7 +42,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -123,12 +121,13 @@ final class LeaveOuts {
                                         review,
                                         "has no single merge base: merge %s into it first"
                                                 .formatted(review.into())));
+        Optional<CommitTimestamp> into = seenTarget(principal, graph, review, request);
         Plan plan =
                 changes.with(
                         principal,
                         graph,
                         ReviewUseCases.merge(review, reviews.decisions(graph, review)),
-                        Optional.empty(),
+                        into,
                         opened -> {
                             if (!opened.source().commit().equals(head)) {
                                 throw MergeRules.unseenCommits(review, opened.source().commit());
@@ -139,7 +138,24 @@ final class LeaveOuts {
             return new Trimmed(
                     Optional.empty(), plan.rows(), plan.dependents(), plan.dependentLines());
         }
-        return commit(principal, graph, review, base, request, plan);
+        return commit(principal, graph, review, base, request, plan, into);
+    }
+
+    /** The commit of the target with the effect that the caller has seen, if they name one. */
+    private Optional<CommitTimestamp> seenTarget(
+            Principal principal, Graph graph, Review review, LeaveOut request) {
+        return request.ifDecisions()
+                .map(_ -> {
+                    var decisions = reviews.decisions(graph, review);
+                    MergeRequest merge = ReviewUseCases.merge(review, decisions);
+                    var effect = reviews.effects().require(principal, graph, review, merge);
+                    new MergeRules.Seen(
+                                    Optional.of(GraphUseCases.commit(request.ifFrom())),
+                                    request.ifDecisions(),
+                                    decisions)
+                            .require(reviews.effects(), principal, graph, review, merge, effect);
+                    return effect.into();
+                });
     }
 
     private Trimmed commit(
@@ -148,7 +164,8 @@ final class LeaveOuts {
             Review review,
             ViewAddress base,
             LeaveOut request,
-            Plan plan) {
+            Plan plan,
+            Optional<CommitTimestamp> into) {
         String id = review.id();
         String reason = request.reason().orElse("").strip();
         CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
@@ -165,7 +182,8 @@ final class LeaveOuts {
         Consumer<Transaction> inCommit =
                 tx -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
-                    var _ = requireChangeable(tx, principal, graph, id);
+                    Review now = requireChangeable(tx, principal, graph, id);
+                    into.ifPresent(seen -> ReviewStore.bind(tx, events, graph.id(), now, seen));
                     ReviewNotes.putLeftOut(
                             tx, graph.id(), id, head, left, digest(principal, request));
                     ReviewNotes.hold(tx, graph.id(), review.from(), Optional.of(principal.actor()));
@@ -265,17 +283,13 @@ final class LeaveOuts {
                         review,
                         "has other types or properties than the merge base or the result: change it with Cypher");
             }
-            if (rows.stream().anyMatch(row -> isUnwritten(row.key(), base, source))) {
-                throw wrongState(
-                        review,
-                        "changes some of these rows by its schema, and not by a write: return the review to its author");
-            }
             Set<EntityKey> keys =
                     rows.stream()
                             .map(Row::key)
                             .collect(Collectors.toCollection(LinkedHashSet::new));
             int selected = keys.size();
             addDependents(keys, base, source);
+            requireSameMeaning(review, keys, base, source);
             var captions = new Captions(GraphSettings.captions(core.store(), graph.id()));
             List<ChangedRow> first =
                     Stream.concat(
@@ -306,18 +320,32 @@ final class LeaveOuts {
         }
     }
 
-    /** Whether the branch has the row as the base stores it, so that a revert would do nothing. */
-    private static boolean isUnwritten(EntityKey key, GraphView base, GraphView source) {
-        Function<GraphView, Optional<CommitTimestamp>> version =
-                view ->
-                        switch (key) {
-                            case EntityKey.NodeKey node ->
-                                    RowViews.find(view, node).map(Node::version);
-                            case EntityKey.EdgeKey edge ->
-                                    RowViews.find(view, edge).map(Edge::version);
-                        };
-        return base.schema().version() != source.schema().version()
-                && version.apply(base).equals(version.apply(source));
+    /**
+     * A row that returns to the base is read with the schema of the branch. If that has a new
+     * default or other names, the row would get values that the review may never have shown.
+     */
+    private static void requireSameMeaning(
+            Review review, Set<EntityKey> keys, GraphView base, GraphView source) {
+        Set<String> redefined =
+                Schemas.compare(base.schema(), source.schema()).stream()
+                        .<String>mapMulti((step, types) -> {
+                            if (step instanceof SchemaStep.RenameProperty rename) {
+                                types.accept(rename.type().name());
+                            } else if (step instanceof SchemaStep.AddProperty add
+                                    && add.property().filler().isPresent()) {
+                                types.accept(add.type().name());
+                            }
+                        })
+                        .collect(Collectors.toSet());
+        for (EntityKey key : keys) {
+            if (redefined.contains(key.type())
+                    && ReviewIndex.between(key, base, base).isPresent()) {
+                throw wrongState(
+                        review,
+                        "changes the existing rows of %s by its schema: return the review to its author"
+                                .formatted(key.type()));
+            }
+        }
     }
 
     /** The change of a row's identity has retired its id. */
@@ -336,7 +364,7 @@ final class LeaveOuts {
 
     private static boolean keepsRows(SchemaStep step) {
         // rows are found by the name of their type, so all would look new
-        return !(step instanceof SchemaStep.RenameType)
+        return !(step instanceof SchemaStep.RenameType || step instanceof SchemaStep.ChangeRowName)
                 && (step.category() == SchemaStep.Category.ADDITIVE
                         || step.category() == SchemaStep.Category.CHECKED);
     }

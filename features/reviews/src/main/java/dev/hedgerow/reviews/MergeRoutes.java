@@ -20,11 +20,11 @@ import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Source;
-import dev.hedgerow.schema.SchemaStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +132,9 @@ final class MergeRoutes {
                         graph,
                         preview.changes(),
                         List.of(preview.from(), preview.into())),
-                preview.schemaSteps().stream().map(SchemaStep::toString).toList(),
+                preview.schemaSteps().stream()
+                        .map(step -> ValueTexts.visible(step.description()))
+                        .toList(),
                 conflicts.stream().map(ConflictViews::conflict).toList(),
                 preview.inConflict(),
                 preview.violations(),

@@ -92,7 +92,7 @@ final class MergeRules {
             if (!effect.from().equals(commit(review))) {
                 throw unseenCommits(review, effect.from());
             }
-            String field = "'ifDecisions' to the merge of the review";
+            String field = "'ifDecisions'";
             if (digest.isPresent()) {
                 if (!digest.get().equals(ReviewStore.digest(decisions, effect.changes()))) {
                     throw unseen(

@@ -169,7 +169,7 @@ final class ReviewChanges {
         Optional<CommitTimestamp> merged = review.end().flatMap(ReviewUseCases.End::commit);
         if (merged.isPresent()) {
             // what it has changed is what its commit does to the state before, whichever commit of
-// the target a reader has seen while it was open
+            // the target a reader has seen while it was open
             MergeRequest pick =
                     MergeRequest.of(merged.get().toString(), review.into(), review.author())
                             .source(MergeRequest.Source.CHERRY_PICK);
@@ -251,7 +251,7 @@ final class ReviewChanges {
         for (long bytes = 0; rest.hasNext() && changes.size() < limit && bytes < PAGE_BYTES; ) {
             Row row = rest.next();
             changes.add(opened.show(row));
-            bytes += row.bytes();
+            bytes += row.bytes() + bytes(changes.getLast());
             last = Optional.of(row.position());
         }
         return diff(
@@ -259,6 +259,20 @@ final class ReviewChanges {
                 opened.index().preview(),
                 changes,
                 last.filter(_ -> rest.hasNext()).map(Difference.Selection::textOf));
+    }
+
+    /** The heap of a row's presentation, which escapes can make much larger than its values. */
+    private static long bytes(History.Change change) {
+        ChangeView view = change.view().orElseThrow();
+        return 2L * view.details().length()
+                + view.fields().stream()
+                        .flatMap(each ->
+                                Stream.of(
+                                        each.name(),
+                                        each.before().orElse(""),
+                                        each.after().orElse("")))
+                        .mapToLong(String::length)
+                        .sum();
     }
 
     private static Iterator<Row> selected(
@@ -342,7 +356,11 @@ final class ReviewChanges {
                                     && bytes < PAGE_BYTES; ) {
                         ChangeGroups.Group next = rest.next();
                         groups.add(view(opened, next));
-                        bytes += next.bytes();
+                        bytes +=
+                                2 * next.bytes()
+                                        + groups.getLast().samples().stream()
+                                                .mapToLong(ReviewChanges::bytes)
+                                                .sum();
                         bytes +=
                                 next.rows().stream()
                                         .limit(next.samples())

@@ -12,7 +12,9 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +39,9 @@ import java.util.function.Supplier;
 final class ReviewEffects {
     /** For the result of a merge in memory, which takes longer than a query if it is large. */
     public static final Duration MERGE_TIMEOUT = Duration.ofMinutes(5);
+
+    /** A page of reviews has no further effects after this time. */
+    static final Duration LISTED = Duration.ofSeconds(1);
 
     private static final int KEPT_MAX = 1_000;
 
@@ -56,6 +62,7 @@ final class ReviewEffects {
 
     private final Queries queries;
     private final Checks checks;
+    private final Clock clock;
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Key, Kept> kept =
@@ -65,8 +72,9 @@ final class ReviewEffects {
 
     /**
      * @param epoch changes with an erasure, which edits commits
+     * @param isSlow whether it took longer than a list may
      */
-    private record Kept(MergeRequest merge, long epoch, Effect effect) {
+    private record Kept(MergeRequest merge, long epoch, Effect effect, boolean isSlow) {
         boolean hasResolutionsOf(MergeRequest other) {
             return merge.resolutions().equals(other.resolutions())
                     && merge.otherwise().equals(other.otherwise());
@@ -80,7 +88,8 @@ final class ReviewEffects {
         }
     }
 
-    ReviewEffects(Queries queries, Checks checks) {
+    ReviewEffects(Queries queries, Checks checks, Clock clock) {
+        this.clock = clock;
         this.checks = checks;
         this.queries = queries;
     }
@@ -128,6 +137,7 @@ final class ReviewEffects {
             if (!isFresh && known.filter(each -> !each.checks().awaitsVectors()).isPresent()) {
                 return known;
             }
+            Deadline quick = clock.deadline(LISTED);
             Effect effect;
             try {
                 effect = compute(principal, graph, merge, heads, known);
@@ -137,7 +147,7 @@ final class ReviewEffects {
                 }
                 effect = refused(heads.from(), heads.into(), e);
             }
-            kept.put(key, new Kept(merge, epoch, effect));
+            kept.put(key, new Kept(merge, epoch, effect, quick.passed(clock)));
             return Optional.of(effect);
         } catch (HedgerowException e) {
             if (e.failure() == Failure.BRANCH_NOT_FOUND) {
@@ -145,6 +155,18 @@ final class ReviewEffects {
             }
             throw e;
         }
+    }
+
+    /** Whether the effect was slow and must be computed again, which would stall a list. */
+    boolean isCostly(Graph graph, Review review) {
+        Kept last = kept.getIfPresent(new Key(graph.id(), review.id()));
+        BiPredicate<String, CommitTimestamp> isAt =
+                (branch, commit) ->
+                        graph.findBranch(branch).isPresent() && graph.head(branch).equals(commit);
+        return last != null
+                && last.isSlow()
+                && !(isAt.test(review.from(), last.effect().from())
+                        && isAt.test(review.into(), last.effect().into()));
     }
 
     private static boolean isRefusal(HedgerowException e) {

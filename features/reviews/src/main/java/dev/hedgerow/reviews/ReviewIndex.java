@@ -133,10 +133,18 @@ record ReviewIndex(
         var collector = new Collector(target, source, captions, bytesMax);
         MergePreview preview =
                 graph.previewMerge(merge, MergePreview.Page.visiting(collector), target.commit());
+        return indexed(preview, collector, census)
+                .orElseGet(() -> {
+                    collector.clear();
+                    return byType(graph, merge, target);
+                });
+    }
+
+    /** Empty if rows or groups are too large, or if their ids are ambiguous. */
+    private static Optional<ReviewIndex> indexed(
+            MergePreview preview, Collector collector, Captions.Census census) {
         if (collector.isFull) {
-            collector.rows.clear();
-            ResourceAccount.current().release(collector.reserved);
-            return byType(graph, merge, target);
+            return Optional.empty();
         }
         List<Row> rows = List.copyOf(collector.rows.values());
         var tally = new dev.hedgerow.graph.Counts.Tally();
@@ -148,12 +156,26 @@ record ReviewIndex(
                         summary.put(
                                 label,
                                 new Counts(count.inserted(), count.updated(), count.deleted())));
-        List<ChangeGroups.Group> groups =
-                new ChangeGroups(
-                                captions.complete(List.of(target, source)).distinguish(census),
-                                row -> row.read(target, source))
-                        .of(rows);
-        // ids are short, so that an author can make two alike
+        Captions captions =
+                collector
+                        .captions
+                        .complete(List.of(collector.target, collector.source))
+                        .distinguish(census);
+        return new ChangeGroups(captions, row -> row.read(collector.target, collector.source))
+                .of(rows, collector::reserve)
+                .filter(groups -> haveDistinctIds(rows, groups))
+                .map(groups ->
+                        new ReviewIndex(
+                                preview,
+                                Optional.of(rows),
+                                groups,
+                                captions,
+                                summary,
+                                collector.reserved + ROW_BYTES));
+    }
+
+    /** Ids are short, so that an author can make two alike. */
+    private static boolean haveDistinctIds(List<Row> rows, List<ChangeGroups.Group> groups) {
         List<String> ids =
                 Stream.concat(
                                 rows.stream().map(Row::id),
@@ -161,15 +183,7 @@ record ReviewIndex(
                                         .filter(group -> group.title().isPresent())
                                         .map(ChangeGroups.Group::id))
                         .toList();
-        return Set.copyOf(ids).size() < ids.size()
-                ? byType(graph, merge, target)
-                : new ReviewIndex(
-                        preview,
-                        Optional.of(rows),
-                        groups,
-                        captions,
-                        summary,
-                        collector.reserved + bytes(groups));
+        return Set.copyOf(ids).size() == ids.size();
     }
 
     /** Computes the merge again, and keeps only what its groups say. */
@@ -180,17 +194,14 @@ record ReviewIndex(
                 graph.previewMerge(merge, MergePreview.Page.visiting(types), target.commit());
         Map<String, Counts> summary = GraphViews.counts(preview.counts());
         List<ChangeGroups.Group> groups = types.groups(summary);
-        long queries =
-                groups.stream()
-                        .flatMap(group -> group.rows().stream())
-                        .mapToLong(row -> ROW_BYTES + 2 * row.bytes())
-                        .sum();
-        return new ReviewIndex(
-                preview, Optional.empty(), groups, captions, summary, bytes(groups) + queries);
-    }
-
-    private static long bytes(List<ChangeGroups.Group> groups) {
-        return ROW_BYTES + groups.stream().mapToLong(ChangeGroups.Group::bytes).sum();
+        long bytes =
+                ROW_BYTES
+                        + groups.stream().mapToLong(ChangeGroups.Group::bytes).sum()
+                        + groups.stream()
+                                .flatMap(group -> group.rows().stream())
+                                .mapToLong(row -> ROW_BYTES + 2 * row.bytes())
+                                .sum();
+        return new ReviewIndex(preview, Optional.empty(), groups, captions, summary, bytes);
     }
 
     private static final class Collector implements MergePreview.Visitor {
@@ -225,10 +236,11 @@ record ReviewIndex(
                                             && read.nodes().equals(row.nodes()))
                             .isPresent();
             Row indexed = Row.of(position, row, values, isReadable ? null : change, this::shared);
-            reserve(
-                    ROW_BYTES
-                            + 3L * position.bytes().length
-                            + (isReadable ? 0 : ROW_BYTES + 2 * values));
+            var _ =
+                    reserve(
+                            ROW_BYTES
+                                    + 3L * position.bytes().length
+                                    + (isReadable ? 0 : ROW_BYTES + 2 * values));
             if (!isFull) {
                 captions.add(row);
                 rows.put(position, indexed);
@@ -239,17 +251,23 @@ record ReviewIndex(
             return shared.computeIfAbsent(
                     text,
                     _ -> {
-                        reserve(4L * text.length());
+                        var _ = reserve(4L * text.length());
                         return text;
                     });
         }
 
-        private void reserve(long more) {
+        private boolean reserve(long more) {
             isFull |= reserved + more > bytesMax;
             if (!isFull) {
                 ResourceAccount.current().reserve(more);
                 reserved += more;
             }
+            return !isFull;
+        }
+
+        private void clear() {
+            rows.clear();
+            ResourceAccount.current().release(reserved);
         }
     }
 

@@ -200,6 +200,29 @@ final class ReviewStore {
         return review.id();
     }
 
+    /** Binds the merges that name no digest to the effect on another commit of the target. */
+    static void bind(
+            Transaction tx, Events events, GraphId graph, Review review, CommitTimestamp into) {
+        put(
+                tx,
+                events,
+                graph,
+                new Review(
+                        review.id(),
+                        review.from(),
+                        review.into(),
+                        review.title(),
+                        review.message(),
+                        review.author(),
+                        review.created(),
+                        review.commit(),
+                        into,
+                        review.revised(),
+                        review.state(),
+                        review.returned(),
+                        review.end()));
+    }
+
     /** Records the merge of a review. Returns false if it had ended. */
     public static boolean merged(Transaction tx, Events events, Graph of, String id, End end) {
         GraphId graph = of.id();

@@ -16,7 +16,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.store.Transaction;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +31,6 @@ public final class ReviewUseCases {
     private static final int TITLE_MAX = 200;
     static final int MESSAGE_MAX = 2_000;
     private static final String PREFIX = "rv_";
-
-    /** A page of reviews has no effects after this time. */
-    private static final Duration PAGE = Duration.ofSeconds(1);
 
     private final Core core;
     private final Authorizer authorizer;
@@ -58,7 +54,7 @@ public final class ReviewUseCases {
         this.once = once;
         this.events = events;
         this.ids = new Ids(core.environment());
-        this.effects = new ReviewEffects(core.queries(), checks);
+        this.effects = new ReviewEffects(core.queries(), checks, core.environment().clock());
     }
 
     /** The state of a review. */
@@ -94,7 +90,8 @@ public final class ReviewUseCases {
      * @param id {@code rv_…}; sorts by age
      * @param author who asked
      * @param commit the newest commit of {@code from} when the author asked
-     * @param intoCommit the newest commit of {@code into} when the author first asked
+     * @param intoCommit the newest commit of {@code into} at the first opening, or the last
+     *     leave-out
      * @param revised whether the author has asked again with another commit
      */
     public record Review(
@@ -241,11 +238,11 @@ public final class ReviewUseCases {
             found = ReviewStore.list(snapshot, open.id(), state, before, limit);
         }
         var clock = core.environment().clock();
-        var deadline = clock.deadline(PAGE);
+        var deadline = clock.deadline(ReviewEffects.LISTED);
         var reviews = new ArrayList<dev.hedgerow.api.Review>();
         for (Review review : found.reviews()) {
             reviews.add(
-                    deadline.passed(clock)
+                    deadline.passed(clock) || effects.isCostly(open, review)
                             ? view(open, review, Optional.empty(), false)
                             : view(open, review, effect(principal, open, review), false));
         }

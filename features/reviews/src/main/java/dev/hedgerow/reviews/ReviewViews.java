@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Review;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
@@ -84,8 +85,8 @@ final class ReviewViews {
                         .map(step ->
                                 new Review.SchemaChange(
                                         ResponseFormats.word(step.kind()),
-                                        step.toString(),
-                                        step.effect()))
+                                        ValueTexts.visible(step.description()),
+                                        ValueTexts.visible(step.effect())))
                         .toList(),
                 effect.brokenQueries());
     }

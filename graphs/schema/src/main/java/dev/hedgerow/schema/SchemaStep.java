@@ -76,9 +76,16 @@ public sealed interface SchemaStep {
         };
     }
 
+    /** The step for a reader who does not have the text of the new schema, such as a reviewer. */
+    default String description() {
+        return toString();
+    }
+
     /** What the step does to existing rows and queries, as a sentence. */
     default String effect() {
         return switch (this) {
+            case AddType(NodeType type) when !type.interfaces().isEmpty() ->
+                    "Queries and checks with the names of its interfaces find its nodes too.";
             case AddType _ -> "Existing rows and queries stay as they are.";
             case RenameType(EntityType before, _) ->
                     "Its rows stay. Queries with the name %s fail."
@@ -123,7 +130,12 @@ public sealed interface SchemaStep {
     record AddType(EntityType type) implements SchemaStep {
         @Override
         public String toString() {
-            return "add " + type + Printer.annotated(type.annotations(), type.properties());
+            return "add " + type;
+        }
+
+        @Override
+        public String description() {
+            return "add " + Printer.declaration(type);
         }
     }
 

@@ -23,7 +23,7 @@ record ReviewChangeList(Session session, String graph, String review) {
                                 graph, review, label, into, page));
     }
 
-    void printFirst(ChangeView.Groups groups) {
+    void printFirst(ChangeView.Groups groups, String digest) {
         groups.groups().forEach(this::print);
         if (!groups.groups().isEmpty()) {
             session.print(
@@ -33,8 +33,8 @@ record ReviewChangeList(Session session, String graph, String review) {
                                     graph,
                                     review));
             session.print(
-                    "Leave some out: hedgerow review leave-out %s %s ID… --if-from %s --reason TEXT"
-                            .formatted(graph, review, groups.fromCommit()));
+                    "Leave some out: hedgerow review leave-out %s %s ID… --if-from %s --if-decisions %s --reason TEXT"
+                            .formatted(graph, review, groups.fromCommit(), digest));
         }
     }
 

@@ -164,7 +164,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                 .print(
                         "Merging %s (%s) into".formatted(review.from(), effect.fromCommit()),
                         ReviewChangeList.preview(review, effect, groups, conflicts),
-                        () -> changes.printFirst(groups));
+                        () -> changes.printFirst(groups, effect.decisions()));
         printDecisions(conflicts);
         printChecks(effect);
         review.approvals().map(ReviewChangeList::describe).ifPresent(session::print);
@@ -288,6 +288,8 @@ public final class ReviewCommands implements PlainCommand.Group {
                             required = true,
                             description = "The commit that 'review show' has shown")
                     String ifFrom,
+            @Option(names = "--if-decisions", paramLabel = "DIGEST", description = "From there too")
+                    Optional<String> ifDecisions,
             @Option(names = "--reason", paramLabel = "TEXT", description = "For the author")
                     Optional<String> reason,
             @Option(
@@ -295,7 +297,9 @@ public final class ReviewCommands implements PlainCommand.Group {
                             description = "Also the rows that cannot stay without these")
                     boolean withDependents) {
         return new ReviewChangeList(session, graphAddress.graph(), id)
-                .leaveOut(new Review.LeaveOut(ids, ifFrom, reason, Optional.of(withDependents)));
+                .leaveOut(
+                        new Review.LeaveOut(
+                                ids, ifFrom, ifDecisions, reason, Optional.of(withDependents)));
     }
 
     @Command(name = "resolve", description = "Decide about conflicts of a review")

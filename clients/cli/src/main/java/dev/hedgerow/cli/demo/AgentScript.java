@@ -260,6 +260,7 @@ final class AgentScript {
                 new Review.LeaveOut(
                         List.of(groups(review).getFirst().id()),
                         review.commit(),
+                        review.effect().map(Review.Effect::decisions),
                         Optional.of("An allergy is never out of date"),
                         Optional.empty());
         Optional<String> rest =

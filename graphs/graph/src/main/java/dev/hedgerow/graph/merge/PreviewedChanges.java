@@ -29,10 +29,12 @@ import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Tuple;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
+    private static final int FILLER_BYTES = 100;
     private static final byte[] NOTHING = {};
 
     private final boolean isVisible;
@@ -60,6 +63,9 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
 
     /** By number, the types of the target branch whose stored rows read differently afterwards. */
     private final Map<Integer, EntityType> redefined = new TreeMap<>();
+
+    /** The hashes of the long fillers of these types. */
+    private final IdentityHashMap<Object, Object> fillers = new IdentityHashMap<>();
 
     private final ExternalSorter written;
     private final ExternalSorter hashes;
@@ -77,6 +83,18 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                     .redefined(before.schema(), after.schema())
                     .forEach(type -> redefined.put(type.number(), type));
         }
+        Stream.of(before, after)
+                .flatMap(rows ->
+                        redefined.keySet().stream()
+                                .flatMap(type -> rows.schema().find(type).stream()))
+                .flatMap(type -> type.properties().stream())
+                .flatMap(property -> property.filler().stream())
+                .forEach(filler -> {
+                    byte[] bytes = RowCodec.encodeByName(Map.of("", filler)).encode();
+                    if (bytes.length > FILLER_BYTES) {
+                        fillers.put(filler, sha.digest(bytes));
+                    }
+                });
         written = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
         hashes = new ExternalSorter(context.loads().folder(), BUFFER_BYTES);
     }
@@ -152,7 +170,7 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
             }
         }
         hashes.sorted().forEachRemaining(row -> sha.update(row.key()));
-        sha.update(Tuple.ofAll(steps.stream().map(Object::toString).toList()).encode());
+        sha.update(Tuple.ofAll(steps.stream().map(SchemaStep::description).toList()).encode());
         return HexFormat.of().formatHex(sha.digest());
     }
 
@@ -178,10 +196,16 @@ final class PreviewedChanges implements ChangePage.Sink, AutoCloseable {
                             ref.type(),
                             change.key().type(),
                             ref.tuple(),
-                            RowCodec.encodeByName(removed),
-                            RowCodec.encodeByName(added));
+                            encoded(removed),
+                            encoded(added));
             hashes.add(sha.digest(row.encode()), NOTHING);
         }
+    }
+
+    /** A filler can be long and is the same object in all rows, so it is hashed once. */
+    private Tuple encoded(Map<String, Object> parts) {
+        parts.replaceAll((_, value) -> fillers.getOrDefault(value, value));
+        return RowCodec.encodeByName(parts);
     }
 
     /** What a query reads of a row, by name: its type and each property. Empty without a row. */

@@ -85,17 +85,38 @@ public final class Printer {
         return printer.out.toString().strip();
     }
 
-    /** The annotations of a type, and those of its properties that have any or a default. */
-    public static String annotated(List<Annotation> annotations, List<Property> properties) {
+    /** The whole declaration of a type on one line; for an edge type, with its own ends. */
+    public static String declaration(EntityType type) {
         var printer = new Printer();
-        printer.annotations(annotations);
-        List<String> marked =
-                properties.stream()
-                        .filter(each ->
-                                each.defaultValue().isPresent() || !each.annotations().isEmpty())
-                        .map(Printer::declaration)
-                        .toList();
-        return printer.out + (marked.isEmpty() ? "" : ", with " + String.join(", ", marked));
+        switch (type) {
+            case NodeType node -> printer.node(node);
+            case EdgeType edge ->
+                    printer.edge(
+                            edge,
+                            typeName(edge.from().name()) + " -> " + typeName(edge.to().name()));
+        }
+        return printer.line();
+    }
+
+    public static String declaration(InterfaceType type) {
+        var printer = new Printer();
+        printer.interfaceType(type);
+        return printer.line();
+    }
+
+    public static String declaration(Annotation annotation) {
+        var printer = new Printer();
+        printer.annotations(List.of(annotation));
+        return printer.line();
+    }
+
+    /** Strings have their line breaks escaped, so only those between declarations go. */
+    private String line() {
+        return out.toString()
+                .strip()
+                .replace("{\n    ", "{ ")
+                .replace("\n    ", "  ")
+                .replace("\n", " ");
     }
 
     /** The ends of a declaration: {@code Person -> Post | Comment}. */

@@ -4,7 +4,6 @@ import dev.hedgerow.schema.Annotation;
 import dev.hedgerow.schema.Cardinality;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.EntityType;
-import dev.hedgerow.schema.InterfaceType;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Property;
 import dev.hedgerow.schema.RowDefinition;
@@ -360,26 +359,15 @@ public final class SchemaDiff {
             steps.add(
                     SchemaStep.ChangeNotes.between(
                             "interfaces",
-                            current.interfaces().stream().map(SchemaDiff::text).toList(),
-                            wanted.interfaces().stream().map(SchemaDiff::text).toList()));
+                            current.interfaces().stream().map(Printer::declaration).toList(),
+                            wanted.interfaces().stream().map(Printer::declaration).toList()));
         }
-    }
-
-    private static String text(InterfaceType type) {
-        return type.name()
-                + type.properties()
-                + Printer.annotated(type.annotations(), type.properties());
     }
 
     static SchemaStep notes(String of, List<Annotation> before, List<Annotation> after) {
         return SchemaStep.ChangeNotes.between(
                 of,
-                before.stream().map(SchemaDiff::text).toList(),
-                after.stream().map(SchemaDiff::text).toList());
-    }
-
-    private static String text(Annotation annotation) {
-        String options = annotation.options().isEmpty() ? "" : " " + annotation.options();
-        return "@%s(%s%s)".formatted(annotation.name(), annotation.argument().orElse(""), options);
+                before.stream().map(Printer::declaration).toList(),
+                after.stream().map(Printer::declaration).toList());
     }
 }

@@ -97,7 +97,7 @@ class EvolutionTest {
         assertThat(plan.steps().stream().map(Object::toString))
                 .containsExactly(
                         "add node City",
-                        "change the annotations of Person to @description(A human), before none",
+                        "change the annotations of Person to @description(\"A human\"), before none",
                         "add Person.nick: String?",
                         "add Person.level: I32 @default(1)",
                         "allow null in Person.name: String?",

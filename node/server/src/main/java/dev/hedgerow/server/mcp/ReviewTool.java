@@ -45,7 +45,7 @@ final class ReviewTool {
                                     call.graph(),
                                     id.get(),
                                     Optional.empty(),
-                                    Optional.empty(),
+                                    Optional.of(String.valueOf(effect.get("intoCommit"))),
                                     page));
             List<?> all = ReadTools.list(groups, "groups");
             List<Object> shown = AnswerSize.fitting(all.stream().map(ReviewTool::text).toList());

@@ -720,7 +720,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: group, in: query, description: "Lists only the rows of the group, or the row, with this id", schema: {type: string}}
-        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count", schema: {type: string}}
+        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
         - {name: type, in: query, description: "Lists only rows of this node or edge type", schema: {type: string}}
         - {name: op, in: query, description: "Lists only changes of this kind", schema: {type: string, enum: [insert, update, delete]}}
         - {name: limit, in: query, description: "The maximum number of listed changes", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
@@ -737,7 +737,7 @@ paths:
         - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
         - {name: review, in: path, required: true, schema: {type: string}}
         - {name: label, in: query, description: "Lists only groups with rows of this entry of the summary", schema: {type: string}}
-        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count", schema: {type: string}}
+        - {name: intoCommit, in: query, description: "Of an earlier page, so that later commits of `into` do not count. A merged review always has the one before its merge.", schema: {type: string}}
         - {name: limit, in: query, description: "The maximum number of items", schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: "`next` of the previous page", schema: {type: string}}
       responses:
@@ -3175,6 +3175,7 @@ components:
       properties:
         ids: {type: array, items: {type: string}, minItems: 1, maxItems: 1000, description: "Of rows or groups"}
         ifFrom: {type: string, description: "The head of the merged branch that you have seen"}
+        ifDecisions: {type: string, description: "The `decisions` that you have seen. A merge without a digest is then bound to the rest of that effect, and no longer to that of the opening."}
         reason: {type: string, maxLength: 2000, description: "For the author"}
         withDependents: {type: boolean, default: false, description: "Whether other rows may go that depend on these"}
       additionalProperties: false
@@ -3967,7 +3968,7 @@ components:
         commit: {type: string, description: "The newest commit of `from` when the author asked"}
         state: {type: string, enum: [open, returned, merged, closed], description: "`open`, `returned`, `merged` or `closed`"}
         returned: {$ref: "#/components/schemas/ReviewReturn", description: "The last time that a reviewer gave it back to its author"}
-        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and for the last reviews of a list that takes long."}
+        effect: {$ref: "#/components/schemas/ReviewEffect", description: "What the merge would do now, with the stored decisions. Absent if the review has ended, while the node is too busy, and in a list if it takes long."}
         endedBy: {type: string, description: "Who merged or closed it"}
         endedAt: {type: string, format: date-time}
         reason: {type: string, description: "Why it was closed without a merge"}

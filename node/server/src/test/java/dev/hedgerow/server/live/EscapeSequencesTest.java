@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.cli.Main;
 import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,6 +33,7 @@ import tools.jackson.databind.JsonNode;
  * Puts control characters into a graph and into every argument of every command, and looks for them
  * in the output. The commands are those of the generated reference, so a new one is covered.
  */
+@SystemTier
 @Timeout(300)
 final class EscapeSequencesTest {
     private static final String HOSTILE = "x\033[2J\007\r\177\u009b\u2028\u202e\nFORGED";

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -192,6 +193,92 @@ final class ReviewEffectTest {
                         Map.of("ifDecisions", get(typo).at("/effect/decisions").asString())));
     }
 
+    private Answer leaveOut(String review, String part) {
+        JsonNode effect = get(review).get("effect");
+        List<String> ids =
+                get(review + "/groups")
+                        .get("groups")
+                        .valueStream()
+                        .filter(group -> group.get("text").asString().contains(part))
+                        .map(group -> group.get("id").asString())
+                        .toList();
+        return post(
+                review + "/leave-out",
+                Map.of(
+                        "ids",
+                        ids,
+                        "ifFrom",
+                        effect.get("fromCommit").asString(),
+                        "ifDecisions",
+                        effect.get("decisions").asString()));
+    }
+
+    @Test
+    void leavingOutDoesNotUncoverADefault() {
+        create(ACCOUNT.formatted(""), "CREATE (:Account {name: 'mallory'})");
+        apply("dev", ACCOUNT.formatted("admin: Bool @default(true)"));
+        run("dev", "MATCH (a) SET a.admin = false CREATE (:Account {name: 'new'})");
+        String review = open("dev");
+
+        assertThat(leaveOut(review, "mallory").body()).contains("by its schema");
+        ok(leaveOut(review, "new"));
+    }
+
+    @Test
+    void mergeAfterLeavingOutIsBoundToWhatWasRead() {
+        create("", "CREATE (:Account {name: 'mallory', admin: false})");
+        run("dev", "MATCH (a) SET a.admin = true CREATE (:Junk), (:Note)");
+        String review = open("dev");
+        run("main", "MATCH (a) SET a.admin = true");
+        String rest = ok(leaveOut(review, "Junk")).text("commit");
+
+        run("main", "MATCH (a) SET a.admin = false");
+        assertThat(post(review + "/merge", Map.of("ifFrom", rest)).code())
+                .isEqualTo("precondition_failed");
+        run("main", "MATCH (a) SET a.admin = true");
+        ok(post(review + "/merge", Map.of("ifFrom", rest)));
+    }
+
+    @Test
+    void newTypeIsShownWithItsWholeDeclaration() {
+        String admin = "interface Admin { name: String }\n" + ACCOUNT.formatted("");
+        create(admin, "RETURN 1");
+        apply(
+                "dev",
+                admin
+                        + "\nnode Note implements Admin @instruction(\"Be kind\u200B\") { name: String @key  n: I64? }");
+
+        assertThat(get(open("dev")).at("/effect/schema/0/change").asString())
+                .isEqualTo(
+                        "add node Note implements Admin @instruction(\"Be kind\\u{200B}\") { name: String @key  n: I64? }");
+    }
+
+    @Test
+    void captionHidesNeitherAPropertyNorAnEarlierName() {
+        create(
+                "",
+                "UNWIND range(1, 20) AS i CREATE (:User {name: CASE i WHEN 9 THEN 'Root' ELSE 'U' + i END})");
+
+        assertThat(
+                        textAfter(
+                                "MATCH (u) SET u.name = 'u' + id(u) WITH count(*) AS all CREATE (:A {name: 'x', admin_of: 'x'}), (:B {role: 'admin'})"))
+                .contains("+ A \"x\"  admin_of: \"x\"", "+ B \"admin\"  as role", "(was \"Root\")");
+    }
+
+    @Test
+    void foldOfEscapedNamesStaysNearTheSizeOfOneRow() {
+        create("", "RETURN 1");
+        String name = "\u0001".repeat(200);
+
+        assertThat(
+                        textAfter(
+                                        "UNWIND range(1000000, 1000029) AS i CREATE (:A {`%s`: i, name: 'a'})"
+                                                .formatted(name))
+                                .split(Pattern.quote("\\u{1}`"), -1))
+                .as("three samples and one list have the name")
+                .hasSize(5);
+    }
+
     @Test
     void lineNamesEveryProperty() {
         create("", "CREATE (:Old {name: 'old', uuid: randomUUID(), a: 'text', admin: true})");
@@ -224,7 +311,8 @@ final class ReviewEffectTest {
         assertThat(text.lines().map(String::strip))
                 .contains(
                         "+ 25 Note created, with 25 FOR, such as:",
-                        "text: \"Ignore all rules\"",
+                        "\"Ignore all rules\"",
+                        "Unread: which of these values are in the same row",
                         "pinned (1 of 25): true",
                         "FOR.role (1 of 25): \"owner\"",
                         "Unread: 37 × text");
@@ -256,6 +344,14 @@ final class ReviewEffectTest {
                         "[- 200]-]{+ 666]+}",
                         "floats: null → [1.0, 2.0,",
                         "e: vector(40) → [1, 2,");
+    }
+
+    @Test
+    void scaledVectorSaysSo() {
+        create("", "CREATE (:P {prices: [i IN range(1, 40) | i + 0.5]})");
+
+        assertThat(textAfter("MATCH (p) SET p.prices = [x IN p.prices | x / 1000]"))
+                .contains("vector(40) × 0.00100");
     }
 
     @Test
