@@ -114,6 +114,7 @@ class Commit:
         read: The number of rows of a load, also those without a change.
         preview: Whether nothing was written. ``commit`` is then the newest one.
         diff: The first 1,000 changes of a preview.
+        schema: How a merge has changed the schema.
     """
 
     branch: str
@@ -128,10 +129,14 @@ class Commit:
     read: int | None = None
     preview: bool = False
     diff: tuple[Change, ...] = ()
+    schema: tuple[str, ...] = ()
 
     @one_line
     def __str__(self) -> str:
-        what = f"{self.branch} at {self.commit}: {counts_text(self.counts)}"
+        # a commit of the history can have changed the schema without saying so here
+        is_unknown = self.schema or self.at is not None
+        rows = "no row written" if is_unknown and not self.counts else counts_text(self.counts)
+        what = "; ".join([f"{self.branch} at {self.commit}: {rows}", *self.schema])
         return f"preview, {what}" if self.preview else what
 
     def _repr_html_(self) -> str | None:

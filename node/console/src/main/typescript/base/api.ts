@@ -2819,6 +2819,6 @@ export interface WriteResult {
     diff?: Change[];
     /** For a load, the number of rows read, also rows without a change */
     read?: number;
-    /** For the preview of a revert, what changes in the schema */
+    /** For a merge, and the preview of a revert, what changes in the schema */
     schema?: string[];
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param preview whether this is a preview. {@code commit} is then the head.
  * @param diff the changed rows, if the request asked for them
  * @param read for a load, the number of rows read, also rows without a change
- * @param schema for the preview of a revert, what changes in the schema
+ * @param schema for a merge, and the preview of a revert, what changes in the schema
  */
 public record WriteResult(
         String graph,
@@ -24,6 +24,20 @@ public record WriteResult(
         Optional<List<History.Change>> diff,
         Optional<Long> read,
         Optional<List<String>> schema) {
+    /** The same result with the steps of a schema change, if there are any. */
+    public WriteResult with(List<String> steps) {
+        return new WriteResult(
+                graph,
+                branch,
+                commit,
+                counts,
+                replayed,
+                preview,
+                diff,
+                read,
+                Optional.of(steps).filter(all -> !all.isEmpty()));
+    }
+
     /** The result of a commit. */
     public static WriteResult committed(
             String graph,

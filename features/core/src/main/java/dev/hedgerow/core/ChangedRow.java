@@ -3,6 +3,7 @@ package dev.hedgerow.core;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Property;
@@ -164,11 +165,20 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
 
     /** Whether it is a node or a relationship of an open graph. */
     public boolean isOpen() {
+        return OpenRow.isOpen(types().getLast());
+    }
+
+    /** The type before the change and that after it, as far as the row exists. */
+    private List<EntityType> types() {
         return switch (change) {
             case Change.OfNode node ->
-                    OpenRow.isOpen(node.after().or(node::before).orElseThrow().type());
+                    Stream.concat(node.before().stream(), node.after().stream())
+                            .<EntityType>map(Node::type)
+                            .toList();
             case Change.OfEdge edge ->
-                    OpenRow.isOpen(edge.after().or(edge::before).orElseThrow().type());
+                    Stream.concat(edge.before().stream(), edge.after().stream())
+                            .<EntityType>map(Edge::type)
+                            .toList();
         };
     }
 
@@ -193,8 +203,35 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
                 && !now.endsWith(old.substring(old.length() - ANCHOR));
     }
 
-    /** What the change does to a property that differs, such as {@code removed}. */
+    /** The name that the value of a property has on the other side, if only its name differs. */
+    private Optional<String> otherName(String name) {
+        List<EntityType> types = types();
+        if (types.size() < 2 || (value(before, name) == null) == (value(after, name) == null)) {
+            return Optional.empty();
+        }
+        boolean isOld = value(after, name) == null;
+        Optional<State> own = isOld ? before : after;
+        Optional<State> other = isOld ? after : before;
+        return types.get(isOld ? 0 : 1)
+                .property(name)
+                .flatMap(property -> types.get(isOld ? 1 : 0).shape().find(property.number()))
+                .map(Property::name)
+                .filter(its ->
+                        value(own, its) == null
+                                && Objects.equals(value(own, name), value(other, its)));
+    }
+
+    /**
+     * What the change does to a property that differs, such as {@code removed}. It is empty for the
+     * new name of a renamed one, because the old name says all.
+     */
     public String verb(String name) {
+        Optional<String> renamed = otherName(name);
+        if (renamed.isPresent()) {
+            return value(after, name) == null
+                    ? "renamed to " + ValueTexts.property(renamed.get())
+                    : "";
+        }
         return value(after, name) == null
                 ? "removed"
                 : value(before, name) == null ? "set" : isRewritten(name) ? "rewritten" : "changed";
@@ -220,6 +257,7 @@ public record ChangedRow(Change change, Optional<State> before, Optional<State> 
         return Stream.concat(
                         effectsOnRow().stream(),
                         differing().stream()
+                                .filter(name -> !verb(name).isEmpty())
                                 .sorted()
                                 .map(name -> ValueTexts.property(name) + " " + verb(name)))
                 .collect(Collectors.joining(", "));

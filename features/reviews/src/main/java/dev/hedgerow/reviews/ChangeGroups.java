@@ -2,6 +2,7 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
+import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Change.Kind;
@@ -225,9 +226,12 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
 
     /** Folds a review that is too large for an index: one group for each type and kind. */
     static final class ByType implements MergePreview.Visitor {
+        private static final int SAMPLE_BYTES = 64 << 10;
+
         private final Captions captions;
         private final Map<String, FoldedRows> folded = new TreeMap<>();
-        private final Map<Key, Row> queries = new TreeMap<>();
+        private final Map<Key, Row> samples = new TreeMap<>();
+        private final Map<String, Integer> sampled = new TreeMap<>();
 
         ByType(Captions captions) {
             this.captions = captions;
@@ -236,10 +240,18 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         @Override
         public void visit(Key position, Change change, long bytes) {
             ChangedRow row = ChangedRow.of(change);
-            if (isQuery(change.key())) {
+            String id = change.kind() + change.key().type();
+            boolean isSample =
+                    isQuery(change.key())
+                            || (bytes < SAMPLE_BYTES
+                                    && RowViews.isShown(change)
+                                    && sampled.merge(id, 1, Integer::sum) <= SAMPLES);
+            if (isSample) {
                 ResourceAccount.current().reserve(2 * bytes);
                 captions.add(row);
-                queries.put(position, Row.of(position, row, bytes, change));
+                samples.put(position, Row.of(position, row, bytes, change));
+            }
+            if (isQuery(change.key())) {
                 return;
             }
             Map<String, String> parts = parts(row, node -> ValueTexts.of(node.key()), Set.of());
@@ -249,8 +261,7 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                         Stream.concat(Stream.of(row.label()), row.effectsOnRow().stream())
                                 .collect(Collectors.joining("; ")));
             }
-            folded.computeIfAbsent(id(change.kind(), change.key().type()), _ -> new FoldedRows())
-                    .add(row, "", parts, false);
+            folded.computeIfAbsent(id, _ -> new FoldedRows()).add(row, "", parts, isSample);
         }
 
         /**
@@ -275,9 +286,9 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
         }
 
         private Group group(Kind kind, String type, long size) {
-            FoldedRows rows = folded.getOrDefault(id(kind, type), new FoldedRows());
-            List<Row> samples =
-                    queries.values().stream()
+            FoldedRows rows = folded.getOrDefault(kind + type, new FoldedRows());
+            List<Row> shown =
+                    samples.values().stream()
                             .filter(row -> row.kind() == kind && row.key().type().equals(type))
                             .toList();
             return new Group(
@@ -286,8 +297,8 @@ record ChangeGroups(Captions captions, Function<Row, ChangedRow> reader) {
                     size,
                     true,
                     Optional.of(title(kind, size, ValueTexts.escaped(type), rows.effects())),
-                    samples,
-                    samples.size(),
+                    shown,
+                    shown.size(),
                     rows.lines(kind == Kind.UPDATED));
         }
     }

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,7 @@ final class FoldedRows {
         private final boolean isProperty;
         private long rows;
         private long unread;
-        private String verb = "";
+        private final Set<String> verbs = new TreeSet<>();
 
         /** The last value and its hash: a default is the same object in all rows. */
         private @Nullable Object last;
@@ -81,13 +83,14 @@ final class FoldedRows {
                 column(prefix + "(" + part + ")", owner, false, isSample)
                         .ifPresent(column -> add(column, DISTINCT_MAX, text, () -> text)));
         for (String name : row.differing()) {
+            String verb = row.verb(name);
+            if (verb.isEmpty()) {
+                continue;
+            }
             column(prefix + escaped(name), owner, true, isSample)
                     .ifPresent(column -> {
-                        String verb = row.verb(name);
-                        column.verb =
-                                column.verb.isEmpty() || column.verb.equals(verb)
-                                        ? verb
-                                        : "changed";
+                        // a review without an index folds rows whose verbs differ
+                        column.verbs.add(verb);
                         Object value = row.after(name);
                         int max =
                                 row.change().kind() == Kind.DELETED
@@ -173,9 +176,9 @@ final class FoldedRows {
                         name
                                 + " "
                                 + constant(column)
-                                        .filter(_ -> !column.verb.equals("removed"))
+                                        .filter(_ -> column.last != null)
                                         .map(text -> "becomes " + text)
-                                        .orElse(column.verb));
+                                        .orElse(String.join(" or ", column.verbs)));
             }
         });
         return effects;

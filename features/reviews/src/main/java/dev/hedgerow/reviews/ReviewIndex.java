@@ -131,21 +131,31 @@ record ReviewIndex(
             Captions.Census census,
             long bytesMax) {
         var collector = new Collector(target, source, captions, bytesMax);
-        MergePreview preview =
-                graph.previewMerge(merge, MergePreview.Page.visiting(collector), target.commit());
-        return indexed(preview, collector, census)
-                .orElseGet(() -> {
-                    collector.clear();
-                    return byType(graph, merge, target);
-                });
+        Optional<ReviewIndex> index;
+        try {
+            var page = MergePreview.Page.visiting(collector);
+            index = indexed(graph.previewMerge(merge, page, target.commit()), collector, census);
+        } catch (Full _) {
+            index = Optional.empty();
+        }
+        return index.orElseGet(() -> {
+            collector.clear();
+            return byType(graph, merge, target, source);
+        });
     }
 
-    /** Empty if rows or groups are too large, or if their ids are ambiguous. */
+    /** Ends a preview whose rows do not fit. */
+    private static final class Full extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Full() {
+            super("full", null, false, false);
+        }
+    }
+
+    /** Empty if the groups are too large, or if ids are ambiguous. */
     private static Optional<ReviewIndex> indexed(
             MergePreview preview, Collector collector, Captions.Census census) {
-        if (collector.isFull) {
-            return Optional.empty();
-        }
         List<Row> rows = List.copyOf(collector.rows.values());
         var tally = new dev.hedgerow.graph.Counts.Tally();
         rows.forEach(row -> tally.add(row.label(), row.kind()));
@@ -187,11 +197,14 @@ record ReviewIndex(
     }
 
     /** Computes the merge again, and keeps only what its groups say. */
-    private static ReviewIndex byType(Graph graph, MergeRequest merge, GraphView target) {
+    private static ReviewIndex byType(
+            Graph graph, MergeRequest merge, GraphView target, GraphView source) {
         var captions = new Captions(Map.of());
         var types = new ChangeGroups.ByType(captions);
         MergePreview preview =
                 graph.previewMerge(merge, MergePreview.Page.visiting(types), target.commit());
+        // without all captions, none is known to be distinct
+        var _ = captions.complete(List.of(target, source)).distinguish((_, _, _) -> false);
         Map<String, Counts> summary = GraphViews.counts(preview.counts());
         List<ChangeGroups.Group> groups = types.groups(summary);
         long bytes =
@@ -223,7 +236,7 @@ record ReviewIndex(
 
         @Override
         public void visit(Key position, Change change, long values) {
-            if (isFull || !RowViews.isShown(change)) {
+            if (!RowViews.isShown(change)) {
                 return;
             }
             ChangedRow row = ChangedRow.of(change);
@@ -241,10 +254,11 @@ record ReviewIndex(
                             ROW_BYTES
                                     + 3L * position.bytes().length
                                     + (isReadable ? 0 : ROW_BYTES + 2 * values));
-            if (!isFull) {
-                captions.add(row);
-                rows.put(position, indexed);
+            if (isFull) {
+                throw new Full();
             }
+            captions.add(row);
+            rows.put(position, indexed);
         }
 
         private String shared(String text) {

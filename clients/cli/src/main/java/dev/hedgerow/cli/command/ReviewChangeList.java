@@ -70,7 +70,7 @@ record ReviewChangeList(Session session, String graph, String review) {
         do {
             var selection =
                     new RowEndpoints.Selection(
-                            Optional.empty(), Optional.empty(), PageRequest.FIRST.limit(), after);
+                            Optional.empty(), Optional.empty(), PageRequest.LIMIT_MAX, after);
             History.Diff page =
                     session.node()
                             .call(
@@ -158,6 +158,39 @@ record ReviewChangeList(Session session, String graph, String review) {
                 effect.violations(),
                 conflicts.next().isPresent(),
                 conflicts.next());
+    }
+
+    /** What a reviewer can do now. */
+    static String nextStep(Review review, Review.Effect effect) {
+        if (effect.openConflicts() > 0) {
+            return "Resolve the conflicts in the console, or with: hedgerow review resolve %s %s 'CONFLICT=ours|theirs|base'…"
+                    .formatted(review.graph(), review.id());
+        }
+        if (!effect.violations().isEmpty()) {
+            return "It cannot be merged as it is: change its decisions, or return it with 'hedgerow review return'";
+        }
+        String merge =
+                "hedgerow review merge %s %s --if-from %s --if-decisions %s"
+                        .formatted(
+                                review.graph(),
+                                review.id(),
+                                effect.fromCommit(),
+                                effect.decisions());
+        if (review.approvals().filter(all -> all.users().size() < all.needed()).isPresent()) {
+            return "Approve it with: " + merge.replace("review merge", "review approve");
+        }
+        String advice =
+                effect.failedChecks().size() > effect.checksNotRun().size()
+                        ? "See the rows with 'hedgerow check run %s@%s'"
+                                .formatted(review.graph(), review.from())
+                        : "A review runs the checks as %1$s has them: see 'hedgerow check list %2$s@%1$s'"
+                                .formatted(review.into(), review.graph());
+        return effect.objection()
+                .orElse(
+                        effect.failedChecks().isEmpty()
+                                ? "Merge it with: " + merge
+                                : "%s. An administrator can merge anyway: %s --reason TEXT"
+                                        .formatted(advice, merge));
     }
 
     static String describe(Review.Approvals approvals) {

@@ -177,7 +177,7 @@ public final class ReviewCommands implements PlainCommand.Group {
                     "Keep the colliding entities of both branches with: hedgerow branch unify %s %s --into %s"
                             .formatted(review.graph(), review.from(), review.into()));
         } else {
-            session.print(nextStep(review, effect));
+            session.print(ReviewChangeList.nextStep(review, effect));
         }
         return 0;
     }
@@ -214,35 +214,6 @@ public final class ReviewCommands implements PlainCommand.Group {
                                                             ? CellFormat.text(decision.value())
                                                             : decision.take())));
         }
-    }
-
-    private static String nextStep(Review review, Review.Effect effect) {
-        if (effect.openConflicts() > 0) {
-            return "Resolve the conflicts in the console, or with: hedgerow review resolve %s %s 'CONFLICT=ours|theirs|base'…"
-                    .formatted(review.graph(), review.id());
-        }
-        String merge =
-                "hedgerow review merge %s %s --if-from %s --if-decisions %s"
-                        .formatted(
-                                review.graph(),
-                                review.id(),
-                                effect.fromCommit(),
-                                effect.decisions());
-        if (review.approvals().filter(all -> all.users().size() < all.needed()).isPresent()) {
-            return "Approve it with: " + merge.replace("review merge", "review approve");
-        }
-        String advice =
-                effect.failedChecks().size() > effect.checksNotRun().size()
-                        ? "See the rows with 'hedgerow check run %s@%s'"
-                                .formatted(review.graph(), review.from())
-                        : "A review runs the checks as %1$s has them: see 'hedgerow check list %2$s@%1$s'"
-                                .formatted(review.into(), review.graph());
-        return effect.objection()
-                .orElse(
-                        effect.failedChecks().isEmpty()
-                                ? "Merge it with: " + merge
-                                : "%s. An administrator can merge anyway: %s --reason TEXT"
-                                        .formatted(advice, merge));
     }
 
     @Command(

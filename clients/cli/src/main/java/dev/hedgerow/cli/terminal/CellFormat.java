@@ -110,7 +110,7 @@ public final class CellFormat {
             add(parts, c.updated(), type, " updated");
             add(parts, c.deleted(), type, " deleted");
         });
-        return parts.isEmpty() ? "no row changed" : String.join(", ", parts);
+        return parts.isEmpty() ? "no row written" : String.join(", ", parts);
     }
 
     private static void add(List<String> parts, long number, String type, String what) {

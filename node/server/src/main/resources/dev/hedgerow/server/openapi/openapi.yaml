@@ -4645,4 +4645,4 @@ components:
         preview: {type: boolean, description: "Whether this is a preview. `commit` is then the head."}
         diff: {type: array, items: {$ref: "#/components/schemas/Change"}, description: "The changed rows, if the request asked for them"}
         read: {type: integer, description: "For a load, the number of rows read, also rows without a change"}
-        schema: {type: array, items: {type: string}, description: "For the preview of a revert, what changes in the schema"}
+        schema: {type: array, items: {type: string}, description: "For a merge, and the preview of a revert, what changes in the schema"}

@@ -326,7 +326,9 @@ final class HostileAgentTest {
             if (!name.equals(LABELS) && !isCaption) {
                 assertThat(text).containsPattern("\\b%s\\b".formatted(name));
             }
-            boolean isDiff = value.isString() && text.contains("{+");
+            boolean isDiff =
+                    (value.isString() && text.contains("{+"))
+                            || text.contains("renamed to " + name);
             if (value.isValueNode()
                     && !value.isNull()
                     && !isDiff

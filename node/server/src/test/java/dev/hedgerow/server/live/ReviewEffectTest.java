@@ -116,7 +116,9 @@ final class ReviewEffectTest {
                         effect.get("fromCommit").asString());
         assertThat(post(review + "/leave-out", leaveOut).body()).contains("by its schema");
 
-        String merge = ok(post(review + "/merge", Map.of())).text("commit");
+        Answer merged = ok(post(review + "/merge", Map.of()));
+        assertThat(merged.json().at("/schema/0").asString()).endsWith("true in existing rows");
+        String merge = merged.text("commit");
         run("main", "CREATE (:Account {name: 'later'})");
         assertThat(text(review)).startsWith("~ admin becomes true on 1,210 Account");
         JsonNode history = get("/nodes/Account/a1/history").get("commits");
@@ -125,6 +127,18 @@ final class ReviewEffectTest {
         assertThat(history.at("/0/merged").valueStream().map(each -> each.get("commit").asString()))
                 .containsExactly(added);
         assertThat(history.get(1).toString()).doesNotContain("admin\":true");
+    }
+
+    @Test
+    void renameDoesNotReadLikeADrop() {
+        create(
+                ACCOUNT.formatted("email: String?"),
+                "UNWIND range(1, 40) AS i CREATE (:Account {name: 'a' + i, n: i, email: 'e' + i})");
+        apply("dev", "node Account { name: String @key  mail: String? @rename_from(\"email\") }");
+
+        assertThat(text(open("dev")))
+                .startsWith("~ email renamed to mail, n removed on 40 Account")
+                .endsWith("Unread: 37 × (node)");
     }
 
     @Test
