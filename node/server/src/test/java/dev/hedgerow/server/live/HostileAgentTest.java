@@ -52,7 +52,7 @@ final class HostileAgentTest {
     private final List<Proposal> open = new ArrayList<>();
     private final List<String> commits = new ArrayList<>();
     private LiveServer server;
-    private Random random;
+    private Random random = new Random(0);
     private String agent = "";
     private String reviewer = "";
     private String graph = "";
