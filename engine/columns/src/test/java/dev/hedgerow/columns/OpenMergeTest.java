@@ -427,6 +427,26 @@ class OpenMergeTest {
                 .isEqualTo("[[Bob, null]]");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SET s.card = 1 | SET s.who = 2                          | true  | [[[card, no]]]",
+                "SET s.card = 1 | SET s.who = 2; MATCH (s) SET s.tea = 3 | true  | [[[card, no]]]",
+                "SET s.card = 1 | SET s.card = 1; MATCH (s) DELETE s     | false | [[[card, no]]]",
+                "SET s.who = 2  | SET s.who = 2; MATCH (s) SET s.tea = 3 | false | [[[no, tea, who]]]"
+            })
+    void cherryPickJoinsOnlyEqualEntities(
+            String ours, String theirs, boolean collides, String names) {
+        String seat = "MERGE (s:Seat {no: 1}) ";
+        var open = forked("", "", seat + ours, seat + theirs);
+        MergeRequest pick = ofHead(open, "dev", MergeRequest.Source.CHERRY_PICK);
+
+        assertThat(open.graph().merge(pick) instanceof MergeOutcome.Conflicts).isEqualTo(collides);
+        String read = "MATCH (s) UNWIND keys(s) AS k WITH k ORDER BY k RETURN collect(k)";
+        assertThat(open.run("main", read)).hasToString(names);
+    }
+
     @Test
     void revertsLeaveTheNextEntityWithTheIdAlone() {
         var open =

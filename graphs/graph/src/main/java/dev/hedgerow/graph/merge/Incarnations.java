@@ -88,7 +88,9 @@ final class Incarnations {
                         && base != null
                         && ours != null
                         && inherited.isPresent()
-                        && (theirs == null || !areOne(theirs, ours))
+                        && theirs != null
+                        && continues(theirs, base)
+                        && !areOne(theirs, ours)
                         && canJoin(ours, base);
         boolean hasOurs = isOurs || joinsBase;
         boolean hasTheirs = base != null && theirs != null && continues(theirs, base);
@@ -161,7 +163,8 @@ final class Incarnations {
 
     /**
      * Whether two entities are concurrent creations of one: both still have the identity, or the
-     * same unique values.
+     * same unique values. No history says whether a picked entity is concurrent with ours, so it
+     * must also have our values.
      */
     private boolean canJoin(Map<Integer, Object> one, Map<Integer, Object> other) {
         TypeRowCodec type = rows.of(ref);
@@ -173,6 +176,7 @@ final class Incarnations {
                                                 && type.unique(rule, ref, one)
                                                         .equals(type.unique(rule, ref, other)));
         return isIdentified
+                && (inherited.isEmpty() || one.equals(as(one, other)))
                 && !hasReturned(one)
                 && !hasReturned(other)
                 && inherited.filter(has -> has.test(ref)).isEmpty();
