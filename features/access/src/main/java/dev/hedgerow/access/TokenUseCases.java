@@ -19,6 +19,7 @@ import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Users;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphPattern;
+import dev.hedgerow.kernel.Actors;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
@@ -103,10 +104,7 @@ final class TokenUseCases {
                         "create token " + requested,
                         tx -> {
                             if (owner.isEmpty()
-                                    && Users.isTaken(
-                                            tx,
-                                            principal.tenant(),
-                                            Principal.person(token.name()))) {
+                                    && Users.isTaken(tx, principal.tenant(), token.name())) {
                                 throw HedgerowException.of(
                                         Failure.ALREADY_EXISTS,
                                         "The name '%s' is that of a user: choose another one for the token"
@@ -192,6 +190,11 @@ final class TokenUseCases {
         boolean visible = actor.chars().allMatch(c -> c >= ' ' && c != 0x7f);
         if (actor.isBlank() || actor.length() > NAME_MAX || !visible) {
             throw invalid("A token's name has 1 to %d visible characters".formatted(NAME_MAX));
+        }
+        if (Actors.isReserved(actor)) {
+            throw invalid(
+                    "The node names actors like '%s' itself: choose another name for the token"
+                            .formatted(actor));
         }
         if (requested.graphs().filter(names -> names.size() > Scope.GRAPHS_MAX).isPresent()) {
             throw invalid("A token names at most %d graphs".formatted(Scope.GRAPHS_MAX));

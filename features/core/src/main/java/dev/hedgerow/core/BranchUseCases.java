@@ -20,6 +20,7 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.LostCommits;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -214,7 +215,8 @@ public final class BranchUseCases {
     public History.Branch delete(
             Principal principal, String graph, String name, Optional<String> key) {
         Graph open = authorizer.graph(principal, Privilege.WRITE, "delete a branch", graph);
-
+        AuditLog audit = authorizer.audit();
+        String of = open.entry().name();
         IdempotentExecutor.IdempotentResult idempotentResult =
                 idempotentExecutor
                         .of(open.id())
@@ -231,16 +233,10 @@ public final class BranchUseCases {
                                                     open.id().value(),
                                                     name);
                                     String head = open.head(name).toString();
+                                    reviews.ifPresent(
+                                            log -> log.auditClosing(tx, principal, open, name));
                                     engine.deleteBranch(tx, open, name, principal.actor());
-                                    authorizer
-                                            .audit()
-                                            .record(
-                                                    tx,
-                                                    principal,
-                                                    "delete a branch",
-                                                    open.entry().name(),
-                                                    name,
-                                                    head);
+                                    audit.record(tx, principal, "delete a branch", of, name, head);
                                     return head;
                                 });
         engine.freeBranch(open, name);
@@ -344,10 +340,9 @@ public final class BranchUseCases {
     public WriteResult revertTo(
             Principal principal, String graph, RevertTo revert, MergeRequest.Progress progress) {
         Graph open = authorizer.commit(principal, "revert", graph, revert.branch());
-
-        var request =
-                request(principal, revert)
-                        .inCommit(authorizer.guard(principal, open, revert.branch()).ofMerge());
+        CommitGuard guard = authorizer.guard(principal, open, revert.branch());
+        var inCommit = guard.ofMerge().andThen(guard.unreviewed("revert", "to " + revert.at()));
+        var request = request(principal, revert).inCommit(inCommit);
         var reverted =
                 RequestOperation.runIfLarge(
                         engine.operations(),
@@ -411,6 +406,9 @@ public final class BranchUseCases {
 
         /** The same from or into the branch. It reads all open reviews. */
         boolean hasOpen(Reader reader, GraphId graph, String branch);
+
+        /** Writes the entries of the reviews that the deletion of a branch is about to close. */
+        void auditClosing(Transaction tx, Principal principal, Graph graph, String branch);
 
         /** The commit that changed each of the newest reviews last, by id. */
         Map<String, CommitTimestamp> changed(Reader reader, GraphId graph);

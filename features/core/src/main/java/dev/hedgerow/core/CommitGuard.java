@@ -28,8 +28,30 @@ public record CommitGuard(
 
     void check(Transaction tx) {
         tokens.requireNotRevoked(tx.snapshot(), principal);
-        authorizer.checkProtection(
-                principal, "write", graph, graph.findBranch(tx.snapshot(), branch));
+        Optional<Branch> found = graph.findBranch(tx.snapshot(), branch);
+        if (found.filter(each -> GraphCreation.isCreator(principal, each)).isPresent()
+                && GraphCreation.hasHadNoRows(graph)) {
+            // the log does not have the commits that are under way
+            graph.excludeCommits(tx, branch);
+        }
+        authorizer.checkProtection(principal, "write", graph, found);
+    }
+
+    /**
+     * A merge, cherry-pick or revert without a review runs no checks, so on a protected branch it
+     * has an entry in the audit log.
+     */
+    public Consumer<Transaction> unreviewed(String verb, String result) {
+        return tx -> {
+            if (graph.findBranch(tx.snapshot(), branch)
+                    .filter(into -> into.rules().isProtected())
+                    .isPresent()) {
+                String action = verb + " without review and checks";
+                authorizer
+                        .audit()
+                        .record(tx, principal, action, graph.entry().name(), branch, result);
+            }
+        };
     }
 
     /** For a merge or revert, after its changes. */

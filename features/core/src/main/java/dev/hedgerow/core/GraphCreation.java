@@ -160,12 +160,18 @@ record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExecutor on
      * brought these by a fork too.
      */
     static boolean isUnfinished(Principal principal, Graph graph, Branch branch) {
-        if (!branch.rules().admitsCreator() || !branch.actor().equals(principal.actor())) {
-            return false;
-        }
+        return isCreator(principal, branch) && hasHadNoRows(graph);
+    }
+
+    static boolean isCreator(Principal principal, Branch branch) {
+        return branch.rules().admitsCreator() && branch.actor().equals(principal.actor());
+    }
+
+    /** Whether no commit of main has changed a row. */
+    static boolean hasHadNoRows(Graph graph) {
         Optional<CommitTimestamp> before = Optional.empty();
         for (int read = 0; read < COMMITS_MAX; read += PAGE) {
-            List<Commit> page = graph.log(branch.name(), before, PAGE);
+            List<Commit> page = graph.log(Branch.MAIN, before, PAGE);
             if (page.isEmpty() || page.stream().anyMatch(each -> each.counts().total() > 0)) {
                 return false;
             }

@@ -122,7 +122,7 @@ public final class RowUseCases {
                                             () -> MatchingRowSearch.find(view, mutation.changes()));
                             return attempt(
                                     graph,
-                                    request(principal, mutation, found.rows(), key)
+                                    request(principal, graph, mutation, found.rows(), key)
                                             .computedBy(new Statement(text, found.reads())));
                         }
                     };
@@ -131,7 +131,7 @@ public final class RowUseCases {
                     mutation.changes().stream()
                             .map(change -> ((RowChange.OneRow) change).row())
                             .toList();
-            attempts = () -> attempt(graph, request(principal, mutation, rows, key));
+            attempts = () -> attempt(graph, request(principal, graph, mutation, rows, key));
         }
         return engine.queries().write(graph, mutation.branch(), WAIT_MAX, attempts);
     }
@@ -157,7 +157,12 @@ public final class RowUseCases {
     }
 
     private static WriteRequest request(
-            Principal principal, Mutation mutation, List<Row> rows, Optional<IdempotencyKey> key) {
+            Principal principal,
+            Graph graph,
+            Mutation mutation,
+            List<Row> rows,
+            Optional<IdempotencyKey> key) {
+        rows.forEach(new RetiredIdGuard(principal, graph, mutation.branch())::check);
         return new WriteRequest(
                 mutation.branch(),
                 rows,
@@ -180,7 +185,7 @@ public final class RowUseCases {
                         "load",
                         open,
                         load.branch(),
-                        run -> charged(principal, load, run::progress, write).orThrow());
+                        run -> charged(principal, open, load, run::progress, write).orThrow());
         return RowViews.written(open, load.branch(), committed);
     }
 
@@ -188,7 +193,7 @@ public final class RowUseCases {
     public WriteResult previewLoad(Principal principal, String graph, Load load) {
         Graph open = authorizer.commit(principal, "load rows", graph, load.branch());
         return RowViews.previewed(
-                open, load.branch(), charged(principal, load, _ -> {}, open::previewLoad));
+                open, load.branch(), charged(principal, open, load, _ -> {}, open::previewLoad));
     }
 
     /**
@@ -196,7 +201,11 @@ public final class RowUseCases {
      * and a token can have a few such loads.
      */
     private <T> T charged(
-            Principal principal, Load load, LongConsumer read, Function<LoadRequest, T> work) {
+            Principal principal,
+            Graph graph,
+            Load load,
+            LongConsumer read,
+            Function<LoadRequest, T> work) {
         Queries queries = engine.queries();
         long max = Math.min(LOAD_BYTES_MAX, queries.load().share() / LARGE_LOADS);
         return queries.withMemory(
@@ -213,7 +222,7 @@ public final class RowUseCases {
                                 read.accept(rows);
                                 load.progress().at(rows, bytes);
                             };
-                    return work.apply(request(principal, load, progress));
+                    return work.apply(request(principal, graph, load, progress));
                 });
     }
 
@@ -227,10 +236,12 @@ public final class RowUseCases {
         return engine.queries().admit(principal.account(), ANALYSIS_MAX, work);
     }
 
-    private LoadRequest request(Principal principal, Load load, LoadRequest.Progress progress) {
+    private LoadRequest request(
+            Principal principal, Graph graph, Load load, LoadRequest.Progress progress) {
+        var guard = new RetiredIdGuard(principal, graph, load.branch());
         return new LoadRequest(
                         load.branch(),
-                        load.sources(),
+                        guard.checked(load.sources(), load.mode()),
                         load.message(),
                         principal.actor(),
                         idempotency(principal, load.key()),

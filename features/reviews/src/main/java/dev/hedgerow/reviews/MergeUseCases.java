@@ -207,7 +207,11 @@ final class MergeUseCases {
                     open.findBranch(merge.from())
                             .filter(_ -> merge.source() == MergeRequest.Source.BRANCH)
                             .map(from -> open.head(from.name()));
-            MergeRequest audited = new ReviewAudit(core).unreviewed(principal, open, request);
+            Consumer<Transaction> entry =
+                    authorizer
+                            .guard(principal, open, merge.into())
+                            .unreviewed(merge.source().verb(), "from " + merge.from());
+            MergeRequest audited = request.inCommit(request.inCommit().andThen(entry));
             MergeOutcome outcome =
                     turns.take(
                             open.id(),

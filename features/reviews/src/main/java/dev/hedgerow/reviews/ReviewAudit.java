@@ -99,26 +99,6 @@ record ReviewAudit(Core core) {
         return principal.kind() == Principal.Kind.NODE ? MERGE + " automatically" : MERGE;
     }
 
-    /** A merge without a review runs no checks, so on a protected branch it has an entry. */
-    MergeRequest unreviewed(Principal principal, Graph graph, MergeRequest request) {
-        return request.inCommit(
-                request.inCommit()
-                        .andThen(tx -> {
-                            if (request.source() == MergeRequest.Source.BRANCH
-                                    && graph.findBranch(tx.snapshot(), request.into())
-                                            .filter(into -> into.rules().isProtected())
-                                            .isPresent()) {
-                                write(
-                                        tx,
-                                        principal,
-                                        "merge without review and checks",
-                                        graph,
-                                        request.into(),
-                                        "from " + request.from());
-                            }
-                        }));
-    }
-
     /**
      * Runs an approval or a merge, and counts its refusal.
      *

@@ -3,9 +3,11 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
+import dev.hedgerow.core.Principal;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Erasure;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
@@ -62,6 +64,14 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes)
     @Override
     public boolean hasOpen(Reader reader, GraphId graph, String branch) {
         return !ReviewStore.openOf(reader, graph, branch).isEmpty();
+    }
+
+    @Override
+    public void auditClosing(Transaction tx, Principal principal, Graph graph, String branch) {
+        var audit = new ReviewAudit(core);
+        for (String id : ReviewStore.openOf(tx, graph.id(), branch)) {
+            audit.write(tx, principal, "close a review", graph, id, "by deleting " + branch);
+        }
     }
 
     /** Erases decisions, which have to be made again, and texts. */

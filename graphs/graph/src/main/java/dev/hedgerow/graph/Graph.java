@@ -437,6 +437,11 @@ public final class Graph {
         return branches.head(tx, branch);
     }
 
+    /** Makes a transaction conflict with other commits of a branch, also after its own. */
+    public void excludeCommits(Transaction tx, String branch) {
+        branches.excludeCommits(tx, branch);
+    }
+
     /** The position of a commit of any branch, also beyond the retention; or COMMIT_NOT_FOUND. */
     public Commit.Lineage lineage(CommitTimestamp commit) {
         return CommitPath.lineage(graphContext, commit);

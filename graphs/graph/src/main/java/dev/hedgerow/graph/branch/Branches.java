@@ -222,6 +222,11 @@ public final class Branches {
                 .head();
     }
 
+    public void excludeCommits(Transaction tx, String name) {
+        long number = BranchRecord.read(tx, graphContext.id(), name).number();
+        tx.addReadConflict(new BranchKeys(graphContext.id(), number).head());
+    }
+
     public Store.Watch watch(String name) {
         try (var now = graphContext.store().snapshot()) {
             long number = BranchRecord.readable(now, graphContext.id(), name).number();

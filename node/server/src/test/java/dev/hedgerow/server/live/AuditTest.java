@@ -226,9 +226,24 @@ final class AuditTest {
         String empty = admin("POST /graphs/r/reviews", "{'from': 'x'}").text("id");
         leaves("merge a review", "POST /graphs/r/reviews/%s/merge".formatted(empty), "{}");
         leaves("delete a branch", "DELETE /graphs/r/branches/x", "");
+        ofCommitsWithoutAReview();
         leaves("change a release", "POST /graphs/r/release", "{'action': 'promote'}");
         admin("POST /graphs/r/lock", "{'holder': 'h'}");
         leaves("break a lock", "DELETE /graphs/r/lock", "");
+    }
+
+    private void ofCommitsWithoutAReview() {
+        String review = propose(server.token(), "r", "y", "CREATE (:Town {code: 'D'})");
+        String picked =
+                leaves(
+                                "cherry-pick without review and checks",
+                                "POST /graphs/r/cherry-pick",
+                                "{'commit': '%s'}".formatted(effect(review, "fromCommit")))
+                        .text("commit");
+        String reverted = "revert without review and checks";
+        leaves(reverted, "POST /graphs/r/revert", "{'commit': '%s'}".formatted(picked));
+        leaves(reverted, "POST /graphs/r/revert-to", "{'at': '%s'}".formatted(picked));
+        leaves("close a review", "DELETE /graphs/r/branches/y", "");
     }
 
     private static String effect(String review, String field) {

@@ -148,14 +148,21 @@ final class DelegationTest {
     void tokensOfAUserShareTheQuotaOfGraphs(@TempDir Path folder) throws IOException {
         var quotas = new Quotas(Quotas.DEFAULT.tenant(), new Quotas.Quota(1, 1, 256, 60), 0);
         try (var small = new LiveServer(folder, Limits.DEFAULT, quotas)) {
-            // such a name is the actor of a user's token
+            ok(small.post("/v1/users", Map.of("name", "ida", "password", "12345678")));
+            small.policy("rules: [{id: a, user: ida, graphs: ['*'], actions: [administer]}]");
+            String ida =
+                    ok(small.ask(
+                                    "",
+                                    "POST",
+                                    "/v1/sign-in",
+                                    Map.of("user", "ida", "password", "12345678")))
+                            .text("token");
             List<String> tokens =
-                    Stream.of("ida via a", "ida via b")
+                    Stream.of("a", "b")
                             .map(name ->
-                                    small.post(
-                                                    "/v1/tokens",
-                                                    Map.of("name", name, "right", "administer"))
-                                            .text("token"))
+                                    Map.of("name", name, "right", "write", "validSeconds", 600))
+                            .map(body ->
+                                    ok(small.ask(ida, "POST", "/v1/tokens", body)).text("token"))
                             .toList();
             ok(small.ask(tokens.getFirst(), "POST", "/v1/graphs", Map.of("name", "a")));
             assertThat(
@@ -480,6 +487,78 @@ final class DelegationTest {
                 "{'reason': 'empty again'}");
         assertThat(server.cypher(creator, graph, "main", "CREATE (:Town {code: 'B'})").code())
                 .isEqualTo("forbidden");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyOneOfTheCreatorsConcurrentWritesFillsANewGraph(boolean isTyped) {
+        server.policy("newGraphs: {protected: true, approvals: 1}");
+        for (int round = 0; round < 3; round++) {
+            String graph = "raced-" + isTyped + round;
+            create(graph, isTyped);
+            try (var writers = Executors.newVirtualThreadPerTaskExecutor()) {
+                IntStream.range(0, 12)
+                        .mapToObj("CREATE (:Town {code: 'T%d'})"::formatted)
+                        .forEach(each ->
+                                writers.execute(
+                                        () -> server.cypher(server.token(), graph, "main", each)));
+            }
+
+            assertThat(
+                            ok(server.cypher(server.token(), graph, "main", "MATCH (t) RETURN 1"))
+                                    .json()
+                                    .get("rows"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void writersLoadRetiredIdsOnlyAsPartOfAnExport() {
+        server.policy("rules: []");
+        String writer = tokenOf(server.token(), "loader", "");
+        create("seats", false);
+        create("copy", false);
+        admin("POST /graphs/seats/branches", "{'name': 'early'}");
+        for (int no : List.of(1, 2)) {
+            ok(server.cypher(writer, "seats", "main", "MERGE (:Seat {no: %d})".formatted(no)));
+        }
+        ok(server.cypher(writer, "seats", "main", "MATCH (s) SET s.no = -s.no"));
+        String export = admin("GET /graphs/seats/export", "").body();
+        List<String> retired = export.lines().filter(each -> each.contains("RetiredId")).toList();
+        String forged =
+                "{'type': 'RetiredId', 'data': {'id': '00000000-0000-0000-0000-000000000001'}}";
+        String deletion = retired.getFirst().replace("upsert", "delete");
+
+        assertThat(
+                        Stream.of(
+                                        ask(writer, "POST /graphs/seats/load", forged),
+                                        ask(writer, "POST /graphs/seats/load?on=early", forged),
+                                        ask(
+                                                writer,
+                                                "POST /graphs/seats/mutate",
+                                                "{'ops': [%s]}".formatted(deletion)),
+                                        ask(
+                                                writer,
+                                                "POST /graphs/seats/mutate",
+                                                "{'ops': [%s]}".formatted(forged)))
+                                .map(Answer::status))
+                .containsOnly(403);
+        ok(ask(writer, "POST /graphs/seats/load", export));
+        ok(ask(writer, "POST /graphs/seats/load?mode=sync", retired.getFirst()));
+        ok(ask(writer, "POST /graphs/copy/load", export));
+        for (String graph : List.of("seats", "copy")) {
+            assertThat(admin("GET /graphs/%s/export".formatted(graph), "").body().lines())
+                    .containsAll(retired);
+        }
+        admin("POST /graphs/seats/load", forged);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Rule of main", "expire-branches", "zed via x", "zed via", "x as reviewer"})
+    void tokenCannotPassForAnActorThatTheNodeNames(String name) {
+        assertThat(server.post("/v1/tokens", Map.of("name", name)).code())
+                .isEqualTo("invalid_request");
     }
 
     @Test

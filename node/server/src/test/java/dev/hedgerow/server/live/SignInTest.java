@@ -150,11 +150,8 @@ final class SignInTest {
                         Stream.of("robin", "agent", "Noor/*@x.org")
                                 .map(name -> self(provider.jwt(name)).text("name")))
                 .containsExactly("robin-2", "agent-2", "noor---x.org");
-        assertThat(
-                        Stream.of("mia", "mia via robin")
-                                .map(name ->
-                                        server.post("/v1/tokens", Map.of("name", name)).code()))
-                .containsOnly("already_exists");
+        assertThat(server.post("/v1/tokens", Map.of("name", "mia")).code())
+                .isEqualTo("already_exists");
         String before = provider.jwt("mia");
         server.delete("/v1/users/mia");
         assertThat(self(before).status()).isEqualTo(401);
