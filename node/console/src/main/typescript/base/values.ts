@@ -147,7 +147,7 @@ export const chosenCaption = (schema: Schema | undefined, label: string): string
     schema && Object.hasOwn(schema.captions, label) ? schema.captions[label] : undefined;
 
 /**
- * The name of a node for people: a property such as `name`, else its key.
+ * The name of a node for people: a property such as `name`, else its key, or its main text instead of a UUID.
  *
  * @param identity the caption that an open graph gives it, which says more than its key
  */
@@ -165,7 +165,25 @@ export function caption(
             ? CAPTIONS.find((name) => typeof properties?.[name] === "string")
             : captionProperty(schema?.nodes.find((each) => each.name === type)));
     const value = property && properties ? properties[property] : undefined;
-    return typeof value === "string" && value !== "" ? value : (identity ?? keyText(key));
+    if (typeof value === "string" && value !== "") {
+        return value;
+    }
+    // a drawing has room for the first words of a fact only without its label and the name of its property
+    const isUnnamed = identity === undefined ? OPAQUE.test(keyText(key)) : identity.endsWith('…"}');
+    return (isUnnamed ? mainText(properties ?? {}) : undefined) ?? identity ?? keyText(key);
+}
+
+/** UUIDs and timestamps tell a person nothing. */
+const OPAQUE = /^(?:[0-9a-f]{8}(?:-[0-9a-f]{4}){4}[0-9a-f]{8}|\d{4}-\d\d-\d\d[T ]\d\d:.*)$/i;
+
+const CAPTION_MAX = 60;
+
+/** The beginning of the longest text. */
+function mainText(properties: Record<string, Json>): string | undefined {
+    const longest = Object.values(properties)
+        .filter((each): each is string => typeof each === "string" && each.trim() !== "" && !OPAQUE.test(each))
+        .sort((one, other) => other.length - one.length)[0];
+    return longest && longest.length > CAPTION_MAX ? `${longest.slice(0, CAPTION_MAX)}…` : longest;
 }
 
 /** Stands where the name of a property is expected. */

@@ -92,11 +92,7 @@ final class LeaveOuts {
                                 name,
                                 review.into());
         core.authorizer().checkStorage(principal);
-        ReviewUseCases.limit(
-                "reason", request.reason().orElse("").strip(), ReviewUseCases.MESSAGE_MAX);
-        if (request.ids().isEmpty() || request.ids().size() > IDS_MAX) {
-            throw Call.invalid("Give 1 to %,d ids of rows or groups".formatted(IDS_MAX));
-        }
+        validate(request);
         CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
 
         // the key only binds the request, whose repetition finds its note
@@ -139,6 +135,14 @@ final class LeaveOuts {
                     Optional.empty(), plan.rows(), plan.dependents(), plan.dependentLines());
         }
         return commit(principal, graph, review, base, request, plan, into);
+    }
+
+    private static void validate(LeaveOut request) {
+        ReviewUseCases.limit(
+                "reason", request.reason().orElse("").strip(), ReviewUseCases.MESSAGE_MAX);
+        if (request.ids().isEmpty() || request.ids().size() > IDS_MAX) {
+            throw Call.invalid("Give 1 to %,d ids of rows or groups".formatted(IDS_MAX));
+        }
     }
 
     /** The commit of the target with the effect that the caller has seen, if they name one. */
@@ -201,23 +205,25 @@ final class LeaveOuts {
                         Optional.empty(),
                         Optional.of(plan.keys()),
                         inCommit);
-        WriteOutcome outcome =
-                RequestOperation.runIfLarge(
-                        core.operations(),
-                        principal.origin(),
-                        "revert",
-                        graph,
-                        review.from(),
-                        run ->
-                                core.engine()
-                                        .charged(
-                                                principal.account(),
-                                                () -> graph.revertTo(revert, run.and(_ -> {}))));
         return new Trimmed(
-                Optional.of(outcome.orThrow().commit().toString()),
+                Optional.of(revert(principal, graph, review, revert).orThrow().commit().toString()),
                 plan.rows(),
                 plan.dependents(),
                 plan.dependentLines());
+    }
+
+    private WriteOutcome revert(Principal principal, Graph graph, Review review, RevertTo revert) {
+        return RequestOperation.runIfLarge(
+                core.operations(),
+                principal.origin(),
+                "revert",
+                graph,
+                review.from(),
+                run ->
+                        core.engine()
+                                .charged(
+                                        principal.account(),
+                                        () -> graph.revertTo(revert, run.and(_ -> {}))));
     }
 
     private static String digest(Principal principal, LeaveOut request) {
