@@ -122,6 +122,7 @@ final class LeaveOuts {
                 changes.with(
                         principal,
                         graph,
+                        id,
                         ReviewUseCases.merge(review, reviews.decisions(graph, review)),
                         into,
                         opened -> {

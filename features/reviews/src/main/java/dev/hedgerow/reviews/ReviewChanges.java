@@ -105,6 +105,7 @@ final class ReviewChanges {
     <T> T with(
             Principal principal,
             Graph graph,
+            String review,
             MergeRequest merge,
             Optional<CommitTimestamp> into,
             Function<Opened, T> work) {
@@ -128,16 +129,19 @@ final class ReviewChanges {
                             target.commit(),
                             merge.resolutions(),
                             captions);
+            long rows = reviews.effects().knownRows(graph, review, version.from(), version.into());
             Supplier<ReviewIndex> build =
                     () ->
-                            ReviewIndex.of(
-                                    graph,
-                                    merge,
-                                    target,
-                                    source,
-                                    new Captions(captions),
-                                    new Namesakes(core.queries(), principal, graph, target),
-                                    CACHE_BYTES);
+                            rows * ReviewIndex.ROW_BYTES > CACHE_BYTES
+                                    ? ReviewIndex.byType(graph, merge, target, source)
+                                    : ReviewIndex.of(
+                                            graph,
+                                            merge,
+                                            target,
+                                            source,
+                                            new Captions(captions),
+                                            new Namesakes(core.queries(), principal, graph, target),
+                                            CACHE_BYTES);
             ReviewIndex index = turns.take(version, () -> cached(principal, version, build));
             return core.engine()
                     .charged(
@@ -176,6 +180,7 @@ final class ReviewChanges {
             return with(
                     principal,
                     graph,
+                    id,
                     pick,
                     Optional.of(new CommitTimestamp(merged.get().value() - 1)),
                     opened -> work.apply(opened, pick));
@@ -186,6 +191,7 @@ final class ReviewChanges {
         return with(
                 principal,
                 graph,
+                id,
                 merge,
                 into.map(GraphUseCases::commit),
                 opened -> work.apply(opened, merge));

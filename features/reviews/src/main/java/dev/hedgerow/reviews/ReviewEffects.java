@@ -3,6 +3,7 @@ package dev.hedgerow.reviews;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.core.GraphQueries;
+import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.graph.Commit.Difference;
@@ -155,6 +156,17 @@ final class ReviewEffects {
             }
             throw e;
         }
+    }
+
+    /** The rows that a review changes, if its effect on these commits is cached; otherwise 0. */
+    long knownRows(Graph graph, String review, CommitTimestamp from, CommitTimestamp into) {
+        return Optional.ofNullable(kept.getIfPresent(new Key(graph.id(), review)))
+                .map(Kept::effect)
+                .filter(effect -> effect.from().equals(from) && effect.into().equals(into))
+                .stream()
+                .flatMap(effect -> GraphViews.counts(effect.counts()).values().stream())
+                .mapToLong(each -> each.inserted() + each.updated() + each.deleted())
+                .sum();
     }
 
     /** Whether the effect was slow and must be computed again, which would stall a list. */

@@ -47,7 +47,7 @@ record ReviewIndex(
         Map<String, Counts> summary,
         long bytes) {
     /** With its keys, its caption and its places in lists and maps. */
-    private static final int ROW_BYTES = 600;
+    static final int ROW_BYTES = 600;
 
     /**
      * @param effect of an update
@@ -196,9 +196,8 @@ record ReviewIndex(
         return Set.copyOf(ids).size() == ids.size();
     }
 
-    /** Computes the merge again, and keeps only what its groups say. */
-    private static ReviewIndex byType(
-            Graph graph, MergeRequest merge, GraphView target, GraphView source) {
+    /** Keeps only what the groups say, for a merge whose rows do not fit. */
+    static ReviewIndex byType(Graph graph, MergeRequest merge, GraphView target, GraphView source) {
         var captions = new Captions(Map.of());
         var types = new ChangeGroups.ByType(captions);
         MergePreview preview =
