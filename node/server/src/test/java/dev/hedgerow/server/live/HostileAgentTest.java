@@ -431,9 +431,10 @@ final class HostileAgentTest {
                 || (way < 2
                         && seen.effect().equals(proposal.first().effect())
                         && !isDecided(path))) {
-            assertThat(List.of(now.rows(), now.schema()))
+            // the counts have the names of the types, which the target can have changed
+            assertThat(List.of(now.rows(), now.schema(), now.effect().get("counts")))
                     .as("a refused merge has another effect")
-                    .isNotEqualTo(List.of(seen.rows(), seen.schema()));
+                    .isNotEqualTo(List.of(seen.rows(), seen.schema(), seen.effect().get("counts")));
         }
         open.add(new Proposal(proposal.branch(), path, proposal.first(), now));
     }
