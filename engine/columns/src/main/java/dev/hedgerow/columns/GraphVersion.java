@@ -52,12 +52,24 @@ public final class GraphVersion {
             EntityType type, ComputedVector property, long rows, Supplier<Stream<String>> texts) {}
 
     /**
-     * The memory of a version. Counting takes time, so derived versions add an estimate.
+     * The memory of a version. Counting takes time, so derived versions add the growth of their
+     * columns, and an estimate for keys and adjacency lists.
      *
      * @param counted bytes of the last version that was counted
-     * @param added at most about this many bytes were added since then
+     * @param growth the {@link Tables#growth} of that version
+     * @param added the estimate since then
+     * @param unsaved the commits and changed rows since the tables were written to their file
      */
-    record Size(long counted, long added) {}
+    record Size(long counted, long growth, long added, long unsaved) {
+        static Size of(Tables tables, long unsaved) {
+            return new Size(tables.bytes(), tables.growth(), 0, unsaved);
+        }
+
+        /** The bytes of the same or derived tables. */
+        long bytes(Tables tables) {
+            return counted + added + tables.growth() - growth;
+        }
+    }
 
     /** A version whose memory is counted. */
     GraphVersion(
@@ -65,7 +77,7 @@ public final class GraphVersion {
             Tables tables,
             @Nullable ChunkFile file,
             SearchIndexes.OfGraph indexes) {
-        this(lineage, tables, new Size(tables.bytes(), 0), file, indexes);
+        this(lineage, tables, Size.of(tables, 0), file, indexes);
     }
 
     GraphVersion(
@@ -179,7 +191,7 @@ public final class GraphVersion {
 
     /** Approximate bytes that stay in memory, including those that other versions share. */
     public long bytes() {
-        return size.counted() + size.added();
+        return size.bytes(tables);
     }
 
     Size size() {
@@ -190,8 +202,8 @@ public final class GraphVersion {
         return lineage;
     }
 
-    /** Whether its file could not be read. */
-    boolean isDamaged() {
+    /** Whether its file could not be read. The next version of the commit is read from the store. */
+    public boolean isDamaged() {
         return file != null && file.isDamaged();
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.columns.VersionReader.Disk;
 import dev.hedgerow.columns.VersionTarget.Base;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.graph.Commit;
@@ -44,12 +45,9 @@ import java.util.function.Supplier;
  */
 public final class GraphVersions {
     private static final System.Logger LOG = System.getLogger(GraphVersions.class.getName());
-    private static final int SCANS_MAX = 2;
-    private static final int SMALL_SHARE = 64;
     private static final int MERGED_SHARE = 4;
 
-    private final Semaphore smallScans = new Semaphore(SCANS_MAX);
-    private final Semaphore largeScans = new Semaphore(SCANS_MAX);
+    private final BuildMemory building;
     private final Clock clock;
     private final long budget;
     private final VersionReader reader;
@@ -80,7 +78,7 @@ public final class GraphVersions {
 
     /** The same with search indexes, whose memory counts against the budget too. */
     public GraphVersions(Clock clock, long budget, SearchIndexes search) {
-        this(clock, budget, search, new VersionReader(budget, search));
+        this(clock, budget, search, Optional.empty());
     }
 
     /**
@@ -93,7 +91,7 @@ public final class GraphVersions {
                 environment.clock(),
                 budget,
                 search,
-                new VersionReader(budget, search, environment, folder));
+                Optional.of(new Disk(environment, folder)));
     }
 
     /** The same with search indexes in memory. */
@@ -101,13 +99,14 @@ public final class GraphVersions {
         this(environment, budget, folder, SearchIndexes.inMemory(budget / 2, environment.clock()));
     }
 
-    private GraphVersions(Clock clock, long budget, SearchIndexes search, VersionReader reader) {
+    private GraphVersions(Clock clock, long budget, SearchIndexes search, Optional<Disk> disk) {
         this.clock = clock;
         this.budget = budget;
         this.search = search;
         this.epochs = new ErasureEpochs(search);
-        this.cache = new VersionCache(budget, search::bytes);
-        this.reader = reader;
+        this.building = new BuildMemory(budget, () -> underLock(this::afterEvictions));
+        this.cache = new VersionCache(budget, () -> search.bytes() + building.bytes());
+        this.reader = new VersionReader(budget, search, building, disk);
         this.merged = new MergedVersions(budget / MERGED_SHARE);
         this.vectors = new VersionVectors(reader);
     }
@@ -226,7 +225,7 @@ public final class GraphVersions {
         try {
             // a damaged file must not be found again
             underLock(() -> cache.evict(target.graph().id(), reader::dropIfDamaged));
-            long max = VersionReader.costMax(target.view());
+            long max = reader.costMax(target.view());
             return cached(target)
                     .or(() -> derived(target, max))
                     .or(() -> fromFile(target, max))
@@ -303,15 +302,8 @@ public final class GraphVersions {
                 });
     }
 
-    /**
-     * Few scans run at a time, because their memory is not in the budget yet. Small ones have their
-     * own queue.
-     */
     private GraphVersion scan(VersionTarget target, Deadline deadline) {
-        Semaphore permits =
-                TableBuilder.estimate(target.view()) > budget / SMALL_SHARE
-                        ? largeScans
-                        : smallScans;
+        Semaphore permits = building.scans(target.view());
         var _ = await(permits::tryAcquire, deadline);
         try {
             scans.increment();
@@ -338,7 +330,7 @@ public final class GraphVersions {
     }
 
     private void afterEvictions() {
-        reader.keepChunks(budget - cache.bytes() - search.bytes());
+        reader.keepChunks(cache.trim());
         merged.retain(cache::contains);
     }
 

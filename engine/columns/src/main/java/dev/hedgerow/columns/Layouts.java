@@ -1,5 +1,6 @@
 package dev.hedgerow.columns;
 
+import java.util.function.LongConsumer;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.build.TableMigration;
 import dev.hedgerow.columns.chunk.ChunkTarget;
@@ -23,19 +24,19 @@ import dev.hedgerow.search.SearchIndexes;
 final class Layouts {
     private Layouts() {}
 
-    /** Reads a view into tables whose chunks are where the target puts them. */
-    static Tables build(GraphView view, ChunkTarget chunks) {
+    /** See {@link OpenEditor#read}. */
+    static Tables build(GraphView view, ChunkTarget chunks, LongConsumer resident) {
         return view.schema().isOpen()
-                ? OpenEditor.read(view, chunks)
+                ? OpenEditor.read(view, chunks, resident)
                 : TableBuilder.build(view, chunks);
     }
 
     /** The same entities with another version of their schema. */
-    static Tables migrated(Tables tables, Schema schema) {
+    static Tables migrated(Tables tables, Schema schema, ChunkTarget chunks) {
         return tables instanceof OpenTables open
-                ? open.migrated(schema)
+                ? open.migrated(schema, chunks)
                 : TableMigration.apply(
-                        ComputedVectors.validIn((GraphTables) tables, schema), schema);
+                        ComputedVectors.validIn((GraphTables) tables, schema), schema, chunks);
     }
 
     static GraphData readable(Tables tables, SearchIndexes.OfGraph indexes) {

@@ -1,5 +1,7 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit.Difference;
@@ -49,7 +51,7 @@ public record MergedVersion(
                         base.commit());
         Tables tables = base.tables();
         if (preview.schema().version() != tables.schema().version()) {
-            tables = Layouts.migrated(tables, unsaved(preview.schema()));
+            tables = Layouts.migrated(tables, unsaved(preview.schema()), ChunkTarget.charging(ResourceAccount.current()));
         }
         var result =
                 base.with(

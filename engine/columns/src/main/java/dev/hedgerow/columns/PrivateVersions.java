@@ -1,5 +1,8 @@
 package dev.hedgerow.columns;
 
+import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.kernel.ResourceAccount;
+import java.util.ArrayList;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.GraphView;
@@ -13,6 +16,9 @@ import java.util.Optional;
  * in either order, and it takes the cheaper one.
  */
 public final class PrivateVersions {
+    /** Bytes of the rows of other commits that a private version takes in at once. */
+    private static final int FOLLOWED_BYTES_MAX = 1 << 20;
+
     private PrivateVersions() {}
 
     /** Whether a commit follows that of a version, with no erasure between them. */
@@ -25,7 +31,7 @@ public final class PrivateVersions {
      * Applies the commits up to a view to a private version. Its entities keep their numbers.
      *
      * @param check is called again and again; it can end the work with an exception
-     * @return empty if the commits and their rows are more than {@code costMax}, or change the
+     * @return empty if the commits and their rows are more than {@code costMax}, are large, or change the
      *     schema
      */
     public static Optional<GraphVersion> following(
@@ -33,21 +39,32 @@ public final class PrivateVersions {
         if (own.schema().version() != view.schema().version()) {
             return Optional.empty();
         }
-        return view.distanceFrom(own.lineage(), costMax)
-                .flatMap(_ -> view.changesFrom(own.lineage()))
-                .map(changes ->
+        var changes = new ArrayList<Change>();
+        long[] bytes = {0};
+        boolean isComplete =
+                view.distanceFrom(own.lineage(), costMax).isPresent()
+                        && view.eachChangeFrom(
+                                own.lineage(),
+                                change -> {
+                                    changes.add(change);
+                                    bytes[0] += change.heapBytes();
+                                    return bytes[0] <= FOLLOWED_BYTES_MAX;
+                                });
+        return isComplete
+                ? Optional.of(
                         new GraphVersion(
                                         view.lineage(),
                                         own.tables().with(changes, check),
                                         own.size(),
                                         own.file(),
                                         own.indexes())
-                                .withFill(own.fill()));
+                                .withFill(own.fill()))
+                : Optional.empty();
     }
 
     /** A version of an open graph with the uncommitted indexes and constraints of a transaction. */
-    public static GraphVersion withSchema(GraphVersion version, Schema pending) {
-        return version.with(Layouts.migrated(version.tables(), MergedVersion.unsaved(pending)));
+    public static GraphVersion withSchema(GraphVersion version, Schema pending, ResourceAccount account) {
+        return version.with(Layouts.migrated(version.tables(), MergedVersion.unsaved(pending), ChunkTarget.charging(account)));
     }
 
     /** Applies the changes of a transaction to a committed version. */

@@ -247,6 +247,12 @@ final class VersionCache {
         }
     }
 
+    /** Evicts what exceeds the budget, and returns the bytes that are free. */
+    long trim() {
+        evictOldest();
+        return budget - bytes - others.getAsLong();
+    }
+
     private void evictOldest() {
         while (bytes + others.getAsLong() > budget) {
             Entry victim = first(order, _ -> true);

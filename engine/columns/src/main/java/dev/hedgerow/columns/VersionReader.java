@@ -1,5 +1,9 @@
 package dev.hedgerow.columns;
 
+import java.util.Objects;
+import java.util.function.Supplier;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.columns.GraphVersion.Size;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
@@ -43,10 +47,19 @@ final class VersionReader {
     /** The memory of a version is counted again when it may have grown by this share. */
     private static final int UNCOUNTED_SHARE = 16;
 
-    /** About what a change adds to a version in memory. */
+    /** The key of a change needs less than this share of the bytes while a version is derived. */
+    private static final int BYTES_PER_KEY = 1_024;
+
+    /** The changes that are applied at once have this share of the memory. */
+    private static final int BATCH_SHARE = 16;
+
+    /** A file is rewritten when it is so many times as large as the version that it holds. */
+    private static final int SPACE_AMPLIFICATION_MAX = 3;
+
+    /** About what a change adds to a version in memory, apart from its values. */
     private static final int CHANGE_BYTES = 128;
 
-    /** About what a change adds to a version in a file: the changed chunks stay in memory. */
+    /** The same for a version in a file, whose changed adjacency lists stay in memory. */
     private static final int CHANGED_CHUNK_BYTES = 16_384;
 
     /** A graph that took longer to read is also written to a file, for the next start. */
@@ -60,6 +73,7 @@ final class VersionReader {
 
     private final long budget;
     private final SearchIndexes search;
+    private final BuildMemory memory;
     private final @Nullable Files files;
 
     /** What versions in files need. */
@@ -69,19 +83,23 @@ final class VersionReader {
             Environment environment,
             Checkpoints checkpoints) {}
 
-    VersionReader(long budget, SearchIndexes search) {
+    /**
+     * @param disk empty if all versions stay in memory
+     */
+    VersionReader(long budget, SearchIndexes search, BuildMemory memory, Optional<Disk> disk) {
         this.search = search;
         this.budget = budget;
-        this.files = null;
+        this.memory = memory;
+        this.files = disk.map(each -> files(budget, each.environment(), each.folder())).orElse(null);
     }
 
-    VersionReader(long budget, SearchIndexes search, Environment environment, Path folder) {
-        this.search = search;
-        this.budget = budget;
+    /** The folder of snapshot files, and the threads and clock of their writers. */
+    record Disk(Environment environment, Path folder) {}
+
+    private static Files files(long budget, Environment environment, Path folder) {
         var cache = new ChunkCache(budget);
         var snapshots = new SnapshotFolder(folder, cache);
-        this.files =
-                new Files(
+        return new Files(
                         snapshots,
                         cache,
                         environment,
@@ -92,26 +110,59 @@ final class VersionReader {
      * The greatest {@linkplain Commit.Distance#cost cost} at which deriving a view beats scanning
      * it.
      */
-    static long costMax(GraphView view) {
+    long costMax(GraphView view) {
         Schema schema = view.schema();
         long rows =
                 Stream.<EntityType>concat(schema.nodes().stream(), schema.edges().stream())
                         .mapToLong(view::count)
                         .sum();
-        return Math.max(CHANGES_MIN, rows / CHANGED_SHARE);
+        return costMax(rows);
     }
 
-    /** The version of a view; empty if the branch of the base was deleted. */
+    private long costMax(long rows) {
+        return Math.max(CHANGES_MIN, Math.min(rows / CHANGED_SHARE, budget / BYTES_PER_KEY));
+    }
+
+    /** The version of a view; empty if the base's branch was deleted, or its file is damaged. */
     Optional<GraphVersion> derive(Graph graph, GraphVersion base, GraphView view) {
-        return view.changesFrom(base.lineage())
-                .map(changes -> {
-                    if (base.schema().version() == view.schema().version()) {
-                        Tables tables = base.tables().with(changes, () -> {});
-                        return changed(graph, base, view.lineage(), tables, changes.size());
-                    }
-                    Tables migrated = Layouts.migrated(base.tables(), view.schema());
-                    return counted(graph, base, view.lineage(), migrated.with(changes, () -> {}));
-                });
+        try {
+            return withChanges(graph, base, view);
+        } catch (HedgerowException e) {
+            if (dropIfDamaged(base)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private Optional<GraphVersion> withChanges(Graph graph, GraphVersion base, GraphView view) {
+        try (ChunkTarget chunks = target(() -> fileFor(graph, base.file(), base.tables()))) {
+            boolean isMigrated = base.schema().version() != view.schema().version();
+            var batches =
+                    new ChangeBatches(
+                            () ->
+                                    isMigrated
+                                            ? Layouts.migrated(base.tables(), view.schema(), chunks)
+                                            : base.tables(),
+                            chunks,
+                            budget / BATCH_SHARE,
+                            base.file() == null ? 0 : CHANGED_CHUNK_BYTES);
+            if (!view.eachChangeFrom(base.lineage(), batches::add)) {
+                return Optional.empty();
+            }
+            Tables tables = batches.finish();
+            if (chunks.hasFile()) {
+                return Optional.of(inFile(graph, view.lineage(), tables, chunks.file()));
+            }
+            return Optional.of(
+                    isMigrated
+                            ? counted(graph, base, view.lineage(), tables, batches.count())
+                            : changed(graph, base, view.lineage(), tables, batches.count()));
+        }
+    }
+
+    private ChunkTarget target(Supplier<ChunkFile> file) {
+        return files == null ? ChunkTarget.memory() : new ChunkTarget(memory::take, file);
     }
 
     /**
@@ -130,17 +181,25 @@ final class VersionReader {
 
     private GraphVersion resized(
             Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
-        ChunkFile file = base.file();
-        long added = changes * (file == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
-        var size = new GraphVersion.Size(base.size().counted(), base.size().added() + added);
-        if (files != null && base.bytes() + added > budget / 2) {
-            return file == null
-                    ? counted(graph, base, lineage, tables)
-                    : spilled(graph, base, lineage, tables, files);
+        Size old = base.size();
+        long added = changes * (base.file() == null ? CHANGE_BYTES : CHANGED_CHUNK_BYTES);
+        var size =
+                new Size(
+                        old.counted(),
+                        old.growth(),
+                        old.added() + added,
+                        old.unsaved() + 1 + changes);
+        // a restart derives the head of main from its file only up to some distance
+        if (base.file() != null
+                && lineage.tip().name().equals(Branch.MAIN)
+                && size.unsaved() > costMax(tables.count()) / 2) {
+            return inFile(graph, lineage, tables, fileFor(graph, base.file(), tables));
         }
-        return size.added() > size.counted() / UNCOUNTED_SHARE
-                ? counted(graph, base, lineage, tables)
-                : new GraphVersion(lineage, tables, size, file, indexes(graph, lineage));
+        long bytes = size.bytes(tables);
+        return (files != null && bytes > budget / 2)
+                        || Math.abs(bytes - size.counted()) > size.counted() / UNCOUNTED_SHARE
+                ? counted(graph, base, lineage, tables, changes)
+                : new GraphVersion(lineage, tables, size, base.file(), indexes(graph, lineage));
     }
 
     private GraphVersion version(
@@ -152,25 +211,24 @@ final class VersionReader {
         return search.of(graph.id().value(), lineage.epoch());
     }
 
-    /** A version of the same commit, with tables that need so many more bytes. */
-    GraphVersion grown(Graph graph, GraphVersion base, Tables tables, long bytes) {
-        return resized(graph, base, base.lineage(), tables, bytes / CHANGE_BYTES);
+    /** A version of the same commit, with more values in its columns. */
+    GraphVersion grown(Graph graph, GraphVersion base, Tables tables) {
+        return resized(graph, base, base.lineage(), tables, 0);
     }
 
     private GraphVersion counted(
-            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables) {
-        var version = version(graph, lineage, tables, base.file());
-        return files == null || version.bytes() <= budget / 2
-                ? version
-                : spilled(graph, base, lineage, tables, files);
+            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, long changes) {
+        Size size = Size.of(tables, base.size().unsaved() + 1 + changes);
+        return files == null || size.counted() <= budget / 2
+                ? new GraphVersion(lineage, tables, size, base.file(), indexes(graph, lineage))
+                : inFile(graph, lineage, tables, fileFor(graph, base.file(), tables));
     }
 
-    private GraphVersion spilled(
-            Graph graph, GraphVersion base, Commit.Lineage lineage, Tables tables, Files target) {
-        ChunkFile file = base.file();
-        ChunkFile into =
-                file != null && file.takesMoreChunks() ? file : target.folder().create(graph.id());
-        return inFile(graph, lineage, tables, into);
+    /** The file that tables spill to: their present one, unless most of it is obsolete. */
+    private ChunkFile fileFor(Graph graph, @Nullable ChunkFile file, Tables tables) {
+        return file != null && file.size() <= SPACE_AMPLIFICATION_MAX * tables.loadedBytes()
+                ? file
+                : Objects.requireNonNull(files).folder().create(graph.id());
     }
 
     /**
@@ -196,10 +254,16 @@ final class VersionReader {
         }
         try {
             Tables stored = nearest.tables(graph);
-            return Optional.of(
-                    nearest.file().size() > budget / 2
-                            ? version(graph, nearest.lineage(), stored, nearest.file())
-                            : version(graph, nearest.lineage(), stored.inMemory(), null));
+            long bytes = stored.loadedBytes();
+            if (memory.take(bytes)) {
+                try {
+                    return Optional.of(version(graph, nearest.lineage(), stored.inMemory(), null));
+                } finally {
+                    var _ = memory.take(-bytes);
+                }
+            }
+            nearest.file().verify();
+            return Optional.of(version(graph, nearest.lineage(), stored, nearest.file()));
         } catch (HedgerowException e) {
             LOG.log(Level.WARNING, "A graph is read from the store, since its file is damaged", e);
             files.folder().delete(nearest.file());
@@ -217,15 +281,17 @@ final class VersionReader {
         Files target = files;
         if (target == null) {
             refuseAbove(graph, TableBuilder.estimate(view));
-            Tables tables = Layouts.build(view, ChunkTarget.memory());
+            Tables tables = Layouts.build(view, ChunkTarget.memory(), _ -> {});
             return version(graph, lineage, tables, null);
         }
         refuseAbove(graph, TableBuilder.minimum(view));
         long begun = target.environment().clock().nanos();
-        var chunks = new ChunkTarget(budget / 2, () -> target.folder().create(graph.id()));
-        Tables tables = Layouts.build(view, chunks);
-        if (chunks.file() != null) {
-            return inFile(graph, lineage, tables, chunks.file());
+        Tables tables;
+        try (ChunkTarget chunks = target(() -> target.folder().create(graph.id()))) {
+            tables = Layouts.build(view, chunks, bytes -> refuseAbove(graph, bytes));
+            if (chunks.hasFile()) {
+                return inFile(graph, lineage, tables, chunks.file());
+            }
         }
         GraphVersion version = version(graph, lineage, tables, null);
         if (target.environment().clock().nanos() - begun > SLOW_NANOS) {
@@ -249,6 +315,7 @@ final class VersionReader {
     private GraphVersion inFile(
             Graph graph, Commit.Lineage lineage, Tables tables, ChunkFile file) {
         Tables stored = tables.in(file);
+        refuseAbove(graph, stored.bytes());
         if (files != null) {
             files.folder()
                     .save(

@@ -79,7 +79,7 @@ public final class VersionVectors {
                 filled(
                         version,
                         view,
-                        (base, fill) -> reader.grown(graph, base, fill.tables(), fill.bytes()));
+                        (base, fill) -> reader.grown(graph, base, fill.tables()));
         if (!filled.missingVectors().isEmpty()) {
             listener.accept(graph.id(), at instanceof ViewAddress.Head ? at : view.address());
         }

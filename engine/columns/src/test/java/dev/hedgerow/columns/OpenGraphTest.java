@@ -307,7 +307,7 @@ class OpenGraphTest {
                     .isEqualTo(
                             TestDump.of(
                                     Layouts.readable(
-                                            Layouts.build(view, ChunkTarget.memory()),
+                                            Layouts.build(view, ChunkTarget.memory(), _ -> {}),
                                             SearchIndexes.OfGraph.NONE)));
         }
     }

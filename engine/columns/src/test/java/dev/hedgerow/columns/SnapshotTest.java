@@ -194,12 +194,7 @@ class SnapshotTest {
             byte[] damaged = content.clone();
             damaged[at] ^= 4;
             Files.write(file, damaged);
-            try {
-                assertThatHeadEqualsTheStore();
-            } catch (HedgerowException e) {
-                assertThat(e.failure()).isEqualTo(Failure.CORRUPT);
-                assertThatHeadEqualsTheStore();
-            }
+            assertThatHeadEqualsTheStore();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.kernel.FloatList;
@@ -22,7 +23,7 @@ public final class ValueSizes {
     public static long of(@Nullable Object value) {
         // a switch over types is slow for the most frequent ones
         if (value instanceof String text) {
-            return REFERENCE + 2L * OBJECT + text.length();
+            return REFERENCE + HeapSize.of(text);
         }
         if (value instanceof Long) {
             return REFERENCE + OBJECT;
@@ -34,7 +35,7 @@ public final class ValueSizes {
             case RangeList _ -> REFERENCE + 2 * OBJECT;
             case Container container -> REFERENCE + 2 * OBJECT + container.bytes();
             case PathValue path -> REFERENCE + OBJECT + 64L * path.nodes().size();
-            case VectorValue vector -> REFERENCE + OBJECT + 4L * vector.dimensions();
+            case HeapSize known -> REFERENCE + known.heapBytes();
             case FloatList list -> REFERENCE + 2 * OBJECT + list.bytes();
             case Collection<?> list -> REFERENCE + 2 * OBJECT + elements(list);
             case Map<?, ?> map ->

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher;
 
+import java.util.function.Supplier;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -79,9 +80,16 @@ public final class ValueVector {
         objects[row] = value;
     }
 
+    /** Sets a value that is not null and can be large, so that it is read only when it is used. */
+    public void defer(int row, Supplier<@Nullable Object> value) {
+        objects[row] = new Deferred(value);
+    }
+
+    private record Deferred(Supplier<@Nullable Object> value) {}
+
     public @Nullable Object get(int row) {
         return switch (kind) {
-            case OBJECTS -> objects[row];
+            case OBJECTS -> objects[row] instanceof Deferred deferred ? deferred.value().get() : objects[row];
             case INTEGERS -> hasNulls && nulls[row] ? null : (Object) integers[row];
             case FLOATS -> hasNulls && nulls[row] ? null : (Object) floats[row];
         };

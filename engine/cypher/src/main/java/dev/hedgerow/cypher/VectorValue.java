@@ -1,12 +1,13 @@
 package dev.hedgerow.cypher;
 
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.FloatList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An embedding: numbers of single precision. */
-public final class VectorValue {
+public final class VectorValue implements HeapSize {
     private final float[] elements;
     private final long computedBy;
 
@@ -69,5 +70,10 @@ public final class VectorValue {
     @Override
     public String toString() {
         return Arrays.toString(elements);
+    }
+
+    @Override
+    public long heapBytes() {
+        return 40 + (long) Float.BYTES * dimensions();
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.cypher.Cancellation;
@@ -101,7 +102,7 @@ public final class GraphTransaction implements AutoCloseable {
                         options.cancellation(),
                         job,
                         Optional.of(entry));
-        QueryExecutor.Plan plan = executor.admitAndPlan(call, each -> withPending(version(each)));
+        QueryExecutor.Plan plan = executor.admitAndPlan(call, each -> withPending(version(each), each.account()));
         PreparedQuery query = plan.query();
         Optional<SchemaRule.Command> command = query.command(request.parameters());
         if (command.isPresent()) {
@@ -153,8 +154,8 @@ public final class GraphTransaction implements AutoCloseable {
         pending = schema;
     }
 
-    private GraphVersion withPending(GraphVersion version) {
-        return pending == null ? version : PrivateVersions.withSchema(version, pending);
+    private GraphVersion withPending(GraphVersion version, ResourceAccount account) {
+        return pending == null ? version : PrivateVersions.withSchema(version, pending, account);
     }
 
     private boolean onlyReads() {

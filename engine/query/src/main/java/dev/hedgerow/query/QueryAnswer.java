@@ -87,6 +87,12 @@ public record QueryAnswer(
         return committed.map(WriteOutcome.Committed::commit).orElseGet(version::commit);
     }
 
+    /** The same answer, truncated before its first row. */
+    public QueryAnswer withoutRows() {
+        return new QueryAnswer(
+                version, columns, List.of(), true, committed, milliseconds, command, warnings);
+    }
+
     QueryAnswer committedAs(WriteOutcome.Committed commit) {
         return new QueryAnswer(
                 version,

@@ -152,9 +152,19 @@ final class QueryExecutor {
     private record Read(PreparedQuery query, Optional<QueryAnswer> answer) {}
 
     private Read read(Call call) {
-        Plan plan = plan(call, version(call));
-        GraphVersion version = plan.version();
-        PreparedQuery query = plan.query();
+        GraphVersion version = version(call);
+        try {
+            return read(call, version);
+        } catch (HedgerowException e) {
+            if (version.isDamaged()) {
+                return read(call, version(call));
+            }
+            throw e;
+        }
+    }
+
+    private Read read(Call call, GraphVersion version) {
+        PreparedQuery query = plan(call, version).query();
         if (query.isUpdate()) {
             var command = query.command(call.request().parameters());
             return new Read(query, command.map(each -> QueryAnswer.of(version, each)));

@@ -162,6 +162,7 @@ final class Update {
         PreparedQuery.Summary summary =
                 executor.execute(admitted, query, version, writable.data(), rows);
         WritableVersion.Changes changes = writable.finish();
+        rows.settle();
         var answer =
                 QueryAnswer.of(changes.version(), call, query, rows, (clock.nanos() - begun) / 1e6);
         return new Draft.Executed<>(

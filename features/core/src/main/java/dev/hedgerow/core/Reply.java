@@ -30,6 +30,30 @@ public sealed interface Reply {
         }
     }
 
+    /**
+     * The response to a request that has committed, which must not fail for lack of memory: the
+     * client would take the write for undone.
+     *
+     * @param heldBytes the memory that the full response holds until the client has read it
+     * @param brief is sent if the node lacks the memory for the full response
+     */
+    record Committed(Reply full, long heldBytes, Reply brief) implements Reply {
+        @Override
+        public int status() {
+            return full.status();
+        }
+
+        @Override
+        public Map<String, String> headers() {
+            return full.headers();
+        }
+
+        @Override
+        public Committed with(String header, String value) {
+            return new Committed(full.with(header, value), heldBytes, brief.with(header, value));
+        }
+    }
+
     /** Bytes with a media type. */
     record Bytes(int status, byte[] bytes, String type, Map<String, String> headers)
             implements Reply {

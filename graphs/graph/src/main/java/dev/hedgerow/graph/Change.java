@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.Schema;
 import java.util.Map;
@@ -28,6 +29,11 @@ public sealed interface Change {
             case OfNode node -> node.after().map(Node::values);
             case OfEdge edge -> edge.after().map(Edge::values);
         };
+    }
+
+    /** Approximate bytes in memory: the key, the objects around the values, and both states. */
+    default long heapBytes() {
+        return 400 + HeapSize.of(oldValues().orElse(null)) + HeapSize.of(newValues().orElse(null));
     }
 
     /**

@@ -107,14 +107,16 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * The rows of this view that can differ from those of a commit, each once and in the view's
-     * schema: {@code UPDATED} for one that the view has, else {@code DELETED}. They are all in
-     * memory, so check {@link #distanceFrom} first.
+     * Visits the rows of this view that can differ from those of a commit, each once and in the
+     * view's schema: {@code UPDATED} for one that the view has, else {@code DELETED}. Edges follow
+     * the nodes that exist and precede the deleted ones, so the changes can be applied in batches.
+     * All their keys are in memory, so check {@link #distanceFrom} first.
      *
-     * @return empty if the branch of the commit was deleted
+     * @param visitor returns whether to continue
+     * @return false if the visitor stopped, or if the branch of the commit was deleted
      */
-    public Optional<List<Change>> changesFrom(Commit.Lineage other) {
-        return new CommitPath(context, other, open, lineage()).changes();
+    public boolean eachChangeFrom(Commit.Lineage other, Predicate<Change> visitor) {
+        return new CommitPath(context, other, open, lineage()).eachChange(visitor);
     }
 
     /**

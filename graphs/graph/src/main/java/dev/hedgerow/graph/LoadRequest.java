@@ -105,6 +105,14 @@ public record LoadRequest(
             return new Limits(folder, 15L << 20, 32 << 20);
         }
 
+        /** The same limits, or lower ones if the heap has less than about a GiB. */
+        public Limits within(long heapBytes) {
+            return new Limits(
+                    folder,
+                    Math.min(transactionBytes, heapBytes / 64),
+                    (int) Math.min(partBytes, heapBytes / 32));
+        }
+
         /** The default limits, with temporary files in the system's temporary folder. */
         public static Limits temporary() {
             return in(Path.of(System.getProperty("java.io.tmpdir")));

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.HeapSize;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A value of bytes. Two blobs are equal if their bytes are. The array is not copied and must not be
  * modified.
  */
-public record Blob(byte[] bytes) {
+public record Blob(byte[] bytes) implements HeapSize {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Blob blob && Arrays.equals(bytes, blob.bytes);
@@ -21,5 +22,10 @@ public record Blob(byte[] bytes) {
     @Override
     public String toString() {
         return bytes.length + " bytes";
+    }
+
+    @Override
+    public long heapBytes() {
+        return 40L + bytes.length;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.schema;
 
+import dev.hedgerow.kernel.HeapSize;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A value of finite floats. Two vectors are equal if their floats are. The array must not be
  * modified.
  */
-public record Vector(float[] components) {
+public record Vector(float[] components) implements HeapSize {
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Vector vector && Arrays.equals(components, vector.components);
@@ -21,5 +22,10 @@ public record Vector(float[] components) {
     @Override
     public String toString() {
         return Arrays.toString(components);
+    }
+
+    @Override
+    public long heapBytes() {
+        return 40 + (long) Float.BYTES * components.length;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.http;
 
+import tools.jackson.core.util.ByteArrayBuilder;
 import dev.hedgerow.core.EventSink;
 import dev.hedgerow.core.LineSink;
 import dev.hedgerow.core.Problems;
@@ -65,7 +66,7 @@ final class ReplyWriter {
         switch (reply) {
             case Reply.Json body -> later(body, body.type(), json.bytes(body.value()), callback);
             case Reply.Bytes body -> later(body, body.type(), body.bytes(), callback);
-            case Reply.Lines _, Reply.Relay _, Reply.Archive _, Reply.Events _ ->
+            case Reply.Lines _, Reply.Relay _, Reply.Archive _, Reply.Events _, Reply.Committed _ ->
                     throw new IllegalArgumentException("a probe has no stream to answer with");
         }
     }
@@ -81,8 +82,12 @@ final class ReplyWriter {
      */
     void write(Reply reply, Reservation reservation) throws IOException {
         switch (reply) {
-            case Reply.Json body -> whole(body, body.type(), json.bytes(body.value()), reservation);
-            case Reply.Bytes body -> whole(body, body.type(), body.bytes(), reservation);
+            case Reply.Json body -> whole(body, body.type(), encoded(body.value(), reservation));
+            case Reply.Bytes body -> {
+                reservation.take(memory(body.bytes().length));
+                whole(body, body.type(), body.bytes());
+            }
+            case Reply.Committed committed -> committed(committed, reservation);
             case Reply.Relay relay -> relay(relay);
             case Reply.Lines lines -> {
                 begin(lines, "application/x-ndjson", Stage.LINES);
@@ -133,12 +138,50 @@ final class ReplyWriter {
         }
     }
 
-    private void whole(Reply reply, String type, byte[] bytes, Reservation reservation)
-            throws IOException {
-        if (bytes.length > SMALL) {
-            // memory for the value and its text
-            reservation.take(2L * bytes.length);
+    private void committed(Reply.Committed reply, Reservation reservation) throws IOException {
+        try {
+            reservation.take(reply.heldBytes() > SMALL ? reply.heldBytes() : 0);
+            write(reply.full(), reservation);
+        } catch (HedgerowException e) {
+            if (stage != Stage.NOT_BEGUN) {
+                throw e;
+            }
+            write(reply.brief(), new Reservation());
         }
+    }
+
+    /** The memory for the value of a response and its text. */
+    private static long memory(long length) {
+        return length > SMALL ? 2 * length : 0;
+    }
+
+    /** Reserves memory while the text grows, because a small value can have a huge one. */
+    private byte[] encoded(Object value, Reservation reservation) {
+        var text = new ByteArrayBuilder();
+        var counted =
+                new OutputStream() {
+                    private long length;
+
+                    @Override
+                    public void write(int single) {
+                        write(new byte[] {(byte) single}, 0, 1);
+                    }
+
+                    @Override
+                    public void write(byte[] bytes, int from, int count) {
+                        long more = memory(length + count) - memory(length);
+                        if (more > 0) {
+                            reservation.take(more);
+                        }
+                        length += count;
+                        text.write(bytes, from, count);
+                    }
+                };
+        write(counted, value);
+        return text.toByteArray();
+    }
+
+    private void whole(Reply reply, String type, byte[] bytes) throws IOException {
         head(reply, type);
         stage = Stage.WHOLE;
         response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes.length);
@@ -229,13 +272,19 @@ final class ReplyWriter {
     }
 
     private void value(Object value) {
+        write(out, value);
+    }
+
+    /** Jackson wraps the failures of the stream, and of values that are computed on demand. */
+    private void write(OutputStream into, Object value) {
         try {
-            json.write(out, value);
+            json.write(into, value);
         } catch (JacksonException e) {
-            if (e.getCause() instanceof IOException disconnected) {
-                throw new ClientDisconnected(disconnected);
+            switch (e.getCause()) {
+                case IOException disconnected -> throw new ClientDisconnected(disconnected);
+                case HedgerowException failure -> throw failure;
+                case null, default -> throw e;
             }
-            throw e;
         }
     }
 

@@ -60,14 +60,14 @@ final class EdgeSink implements ColumnSink {
         fields.add(KeyLookup.isSimple(from) ? new RowField.OnlyEnd(true) : new RowField.End(true));
         fields.add(KeyLookup.isSimple(to) ? new RowField.OnlyEnd(false) : new RowField.End(false));
         if (type.isMulti() && type.key().isEmpty()) {
-            ids = new ColumnBuilder(new ColumnType(ValueType.Scalar.STRING), false, chunks);
+            ids = new ColumnBuilder(new ColumnType(ValueType.Scalar.STRING), false, 1, chunks);
             fields.add(new RowField.Key());
         } else {
             ids = null;
         }
         for (Property property : type.properties()) {
             fields.add(new RowField.Value(property));
-            columns.add(new ColumnBuilder(new ColumnType(property.type()), true, chunks));
+            columns.add(new ColumnBuilder(new ColumnType(property.type()), true, type.properties().size(), chunks));
         }
     }
 

@@ -35,7 +35,7 @@ final class NodeSink implements ColumnSink {
         this.type = type;
         this.ids =
                 type.hasGeneratedId()
-                        ? new ColumnBuilder(new ColumnType(ValueType.Scalar.STRING), false, chunks)
+                        ? new ColumnBuilder(new ColumnType(ValueType.Scalar.STRING), false, 1, chunks)
                         : null;
         List<ColumnType> key =
                 type.key().stream().map(each -> new ColumnType(each.type())).toList();
@@ -45,7 +45,7 @@ final class NodeSink implements ColumnSink {
             columns.add(
                     new ColumnBuilder(
                             new ColumnType(property.type()),
-                            !type.key().contains(property),
+                            !type.key().contains(property), type.properties().size(),
                             chunks));
         }
     }

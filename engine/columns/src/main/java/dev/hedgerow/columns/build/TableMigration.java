@@ -26,13 +26,18 @@ import java.util.Objects;
  */
 public final class TableMigration {
     private final GraphTables tables;
+    private final ChunkTarget target;
 
-    private TableMigration(GraphTables tables) {
+    private TableMigration(GraphTables tables, ChunkTarget target) {
+        this.target = target;
         this.tables = tables;
     }
 
-    public static GraphTables apply(GraphTables tables, Schema schema) {
-        return new TableMigration(tables).to(schema);
+    /**
+     * @param target for the chunks of new and converted columns
+     */
+    public static GraphTables apply(GraphTables tables, Schema schema, ChunkTarget target) {
+        return new TableMigration(tables, target).to(schema);
     }
 
     private GraphTables to(Schema schema) {
@@ -83,7 +88,7 @@ public final class TableMigration {
                 .build();
     }
 
-    private static List<Column> columns(
+    private List<Column> columns(
             EntityType type, EntityType old, List<Column> columns, int rows) {
         var migrated = new ArrayList<Column>();
         for (Property property : type.properties()) {
@@ -98,7 +103,7 @@ public final class TableMigration {
     }
 
     /** The column with the property's type, which can be wider or narrower. */
-    private static Column converted(Column column, Property property, int rows) {
+    private Column converted(Column column, Property property, int rows) {
         if (column.type().type().equals(property.type())) {
             return column;
         }
@@ -123,7 +128,7 @@ public final class TableMigration {
         };
     }
 
-    private static Column filled(Property property, int rows) {
+    private Column filled(Property property, int rows) {
         var builder = builder(property);
         for (int row = 0; row < rows; row++) {
             property.filler().ifPresent(builder::add);
@@ -132,7 +137,7 @@ public final class TableMigration {
         return builder.build();
     }
 
-    private static ColumnBuilder builder(Property property) {
-        return new ColumnBuilder(new ColumnType(property.type()), true, ChunkTarget.memory());
+    private ColumnBuilder builder(Property property) {
+        return new ColumnBuilder(new ColumnType(property.type()), true, 1, target);
     }
 }

@@ -41,7 +41,7 @@ public abstract sealed class Chunk
             case LongChunk _, IntChunk _ -> ChunkBuilder.Form.NUMBER;
             case DoubleChunk _ -> ChunkBuilder.Form.REAL;
             case CodeChunk _, TextChunk _ -> ChunkBuilder.Form.TEXT;
-            case ObjectChunk _ -> ChunkBuilder.Form.OBJECT;
+            case ObjectChunk objects -> objects.isText() ? ChunkBuilder.Form.TEXT : ChunkBuilder.Form.OBJECT;
         };
     }
 
@@ -69,6 +69,11 @@ public abstract sealed class Chunk
 
     abstract Object value(int row);
 
+    /** Whether another version of the chunk has an equal value in a row, or none either. */
+    public boolean hasValueOf(Chunk other, int row) {
+        return has(row) ? other.has(row) && value(row).equals(other.value(row)) : !other.has(row);
+    }
+
     /** The zone map of the chunk, if a scan has computed it. */
     public final @Nullable Zone zone() {
         return zone;
@@ -85,4 +90,9 @@ public abstract sealed class Chunk
     }
 
     abstract long arrayBytes();
+
+    /** Approximate bytes that its values in files would need in memory. */
+    long overflowBytes() {
+        return 0;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.chunk;
 
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.cypher.PointValue;
 import dev.hedgerow.cypher.VectorValue;
 import dev.hedgerow.kernel.FloatList;
@@ -42,14 +43,27 @@ public final class ChunkBuilder {
     /** Larger dictionaries save little, and always stay in memory. */
     private static final int CODES_MAX = 1 << 16;
 
-    private final Form form;
+    /** A dictionary with more bytes gets no more texts. */
+    private static final int DICTIONARY_BYTES_MAX = 8 << 20;
+
+    /** A chunk with a text of more bytes keeps its texts as objects. */
+    private static final int PACKED_MAX = 256;
+
+    /** An unfinished chunk keeps only values that are hardly larger than a reference to them. */
+    private static final int UNFINISHED_INLINE_MAX = 64;
+
+    private final Form columnForm;
+
+    /** That of the column, or {@code OBJECT} after a long text in this chunk. */
+    private Form form;
+
     private final Dictionary dictionary;
+    private final int textBytesMax;
     private final long[] numbers;
     private final double[] reals;
-    private final @Nullable Object[] objects;
+    private @Nullable Object[] objects;
     private byte[] utf8 = new byte[0];
     private int[] ends = new int[0];
-    private int[] codes = new int[0];
     private boolean coded;
     private long rowsBefore;
     private long[] nulls = new long[Chunk.ROWS / 64];
@@ -62,6 +76,16 @@ public final class ChunkBuilder {
      * @param coded whether texts get codes; a column with many distinct texts stops using them
      */
     public ChunkBuilder(Form form, Dictionary dictionary, boolean coded) {
+        this(form, dictionary, coded, Integer.MAX_VALUE);
+    }
+
+    /**
+     * @param textBytesMax beyond it, the texts of a chunk become objects, which can {@link
+     *     #overflow} before the chunk is finished
+     */
+    public ChunkBuilder(Form form, Dictionary dictionary, boolean coded, int textBytesMax) {
+        this.textBytesMax = textBytesMax;
+        this.columnForm = form;
         this.form = form;
         this.dictionary = dictionary;
         this.coded = coded && form == Form.TEXT;
@@ -71,7 +95,6 @@ public final class ChunkBuilder {
         if (form == Form.TEXT) {
             utf8 = new byte[Chunk.ROWS];
             ends = new int[Chunk.ROWS];
-            codes = new int[Chunk.ROWS];
         }
     }
 
@@ -85,7 +108,6 @@ public final class ChunkBuilder {
         hasNulls = true;
         if (form == Form.TEXT) {
             ends[rows] = end();
-            codes[rows] = 0;
         } else if (form == Form.NUMBER) {
             numbers[rows] = 0;
         } else if (form == Form.REAL) {
@@ -109,16 +131,17 @@ public final class ChunkBuilder {
     }
 
     public void add(byte[] text, int from, int to) {
-        int end = end();
         int length = to - from;
+        if (length > PACKED_MAX || form == Form.OBJECT || end() > textBytesMax) {
+            addObject(new String(text, from, length, StandardCharsets.UTF_8));
+            return;
+        }
+        int end = end();
         if (end + length > utf8.length) {
             utf8 = Arrays.copyOf(utf8, Math.max(2 * utf8.length, end + length));
         }
         System.arraycopy(text, from, utf8, end, length);
         ends[rows] = end + length;
-        if (coded) {
-            codes[rows] = dictionary.code(text, from, to);
-        }
         rows++;
     }
 
@@ -128,15 +151,40 @@ public final class ChunkBuilder {
             case null -> addNull();
             case Long number when form == Form.NUMBER -> add(number.longValue());
             case Double number when form == Form.REAL -> add(number.doubleValue());
-            case String text when form == Form.TEXT -> {
+            case String text when form == Form.TEXT && text.length() <= PACKED_MAX -> {
                 byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
                 add(bytes, 0, bytes.length);
             }
-            default -> {
-                objectBytes += bytes(value);
-                objects[rows++] = value;
-            }
+            default -> addObject(value);
         }
+    }
+
+    private void addObject(Object value) {
+        if (form == Form.TEXT) {
+            unpack();
+        }
+        objectBytes += HeapSize.of(value);
+        objects[rows++] = value;
+    }
+
+    private void unpack() {
+        var packed = new TextChunk(utf8, ends, nulls);
+        objects = new Object[Chunk.ROWS];
+        for (int row = 0; row < rows; row++) {
+            objects[row] = packed.get(row);
+        }
+        form = Form.OBJECT;
+    }
+
+    /** Bytes of the objects that were added since the last {@link #build} or {@link #overflow}. */
+    public long objectBytes() {
+        return objectBytes;
+    }
+
+    /** Moves the values of the unfinished chunk to a file. */
+    public void overflow(ColumnFormat format, ChunkFile file) {
+        new OverflowFormat(format).move(objects, UNFINISHED_INLINE_MAX, file);
+        objectBytes = 0;
     }
 
     /**
@@ -169,7 +217,7 @@ public final class ChunkBuilder {
                     System.arraycopy(integers.values(), from, numbers, from, end - from);
             case DoubleChunk floats ->
                     System.arraycopy(floats.values(), from, reals, from, end - from);
-            case TextChunk texts when !coded -> copyTexts(texts, from, end);
+            case TextChunk texts -> copyTexts(texts, from, end);
             default -> {
                 while (rows < end) {
                     add(old.get(rows));
@@ -199,20 +247,6 @@ public final class ChunkBuilder {
         }
     }
 
-    static long bytes(Object value) {
-        return switch (value) {
-            case String text -> 56 + text.length();
-            case VectorValue vector -> 40 + 4L * vector.dimensions();
-            case FloatList floats -> 64 + floats.bytes();
-            case Blob blob -> 40 + blob.bytes().length;
-            case Temporal _, PointValue _ -> 96;
-            case Collection<?> list -> 40 + list.stream().mapToLong(each -> 8 + bytes(each)).sum();
-            case Map<?, ?> map ->
-                    64 + map.values().stream().mapToLong(each -> 64 + bytes(each)).sum();
-            default -> 24;
-        };
-    }
-
     /** The chunk with all rows since the last one. */
     public Chunk build() {
         long[] missing = hasNulls ? Arrays.copyOf(nulls, (rows + 63) / 64) : null;
@@ -221,12 +255,14 @@ public final class ChunkBuilder {
                     case NUMBER -> numbers(missing);
                     case REAL -> new DoubleChunk(Arrays.copyOf(reals, rows), missing);
                     case OBJECT ->
-                            new ObjectChunk(Arrays.copyOf(objects, rows), objectBytes, missing);
+                            ObjectChunk.of(Arrays.copyOf(objects, rows), columnForm == Form.TEXT);
                     case TEXT -> texts(missing);
                 };
         rowsBefore += rows;
         rows = 0;
         objectBytes = 0;
+        form = columnForm;
+        Arrays.fill(objects, null);
         if (hasNulls) {
             Arrays.fill(nulls, 0);
             hasNulls = false;
@@ -249,11 +285,19 @@ public final class ChunkBuilder {
 
     private Chunk texts(long @Nullable [] missing) {
         double max = Math.min(CODES_MAX, CODES_MIN + DISTINCT_MAX * (rowsBefore + rows));
-        if (coded && dictionary.size() > max) {
-            coded = false;
+        var codes = new int[coded ? rows : 0];
+        for (int row = 0; coded && row < rows; row++) {
+            if ((nulls[row >>> 6] >>> row & 1) == 0) {
+                codes[row] = dictionary.code(utf8, row == 0 ? 0 : ends[row - 1], ends[row]);
+                coded = dictionary.size() <= max;
+            }
         }
-        return coded
-                ? new CodeChunk(Arrays.copyOf(codes, rows), dictionary, missing)
-                : new TextChunk(Arrays.copyOf(utf8, end()), Arrays.copyOf(ends, rows), missing);
+        Chunk chunk =
+                coded
+                        ? new CodeChunk(codes, dictionary, missing)
+                        : new TextChunk(
+                                Arrays.copyOf(utf8, end()), Arrays.copyOf(ends, rows), missing);
+        coded = coded && dictionary.bytes() <= DICTIONARY_BYTES_MAX;
+        return chunk;
     }
 }

@@ -16,7 +16,7 @@ public final class ChunkCache {
     private long bytes;
 
     /** A chunk in memory. Its version can disappear before it. */
-    private record Entry(WeakReference<StoredChunk<?>> chunk, long bytes) {}
+    private record Entry(WeakReference<CachedChunk<?>> chunk, long bytes) {}
 
     /**
      * @param max bytes
@@ -36,7 +36,7 @@ public final class ChunkCache {
         }
     }
 
-    void add(StoredChunk<?> chunk, long size) {
+    void add(CachedChunk<?> chunk, long size) {
         lock.lock();
         try {
             entries.add(new Entry(new WeakReference<>(chunk), size));
@@ -51,7 +51,7 @@ public final class ChunkCache {
         // two rounds: the first one can find all chunks in use
         for (int left = 2 * entries.size(); bytes > max && left > 0; left--) {
             Entry entry = entries.remove();
-            StoredChunk<?> chunk = entry.chunk().get();
+            CachedChunk<?> chunk = entry.chunk().get();
             if (chunk == null || chunk.drop()) {
                 bytes -= entry.bytes();
             } else {

@@ -14,18 +14,20 @@ import java.util.zip.CRC32C;
 
 /**
  * A file with chunks, which are appended and never changed. It ends with a directory, which says
- * where they are: {@code [directory][8 B its position][4 B its checksum][8 B MAGIC]}.
+ * where they are, and a trailer: {@code [8 B its position][4 B its checksum][8 B MAGIC]}. Each of
+ * these blocks begins with {@code [4 B length][4 B checksum]}, so the file can be verified without
+ * its directory.
  *
  * <p>Versions that use the file can still read it after it was deleted. Thread-safe.
  */
 public final class ChunkFile {
-    private static final long MAGIC = 0x68656467_636f6c31L;
+    private static final long MAGIC = 0x68656467_636f6c32L;
     private static final int TRAILER = Long.BYTES + Integer.BYTES + Long.BYTES;
+    private static final int FRAME = 2 * Integer.BYTES;
     private static final int BUFFER = 1 << 20;
 
     private final Path path;
     private final ChunkCache cache;
-    private final boolean isOwn;
 
     /** Open until no version refers to this object. */
     private final FileChannel channel;
@@ -35,8 +37,11 @@ public final class ChunkFile {
     private volatile long written;
     private volatile boolean damaged;
 
-    /** The size with the first directory, or 0. */
+    /** The end of the last directory, or 0. */
     private volatile long complete;
+
+    /** The bytes that an earlier process has written, until they are verified. */
+    private volatile long unverified;
 
     private ChunkFile(Path path, ChunkCache cache, FileChannel channel, long size) {
         this.path = path;
@@ -44,7 +49,7 @@ public final class ChunkFile {
         this.channel = channel;
         this.written = size;
         this.complete = size;
-        this.isOwn = size == 0;
+        this.unverified = size;
     }
 
     /**
@@ -68,10 +73,10 @@ public final class ChunkFile {
         }
     }
 
-    /** Opens a file that has a directory, for reading: its creator can still append. */
+    /** Opens a file of an earlier process. No other object may append to it. */
     public static ChunkFile open(Path path, ChunkCache cache) {
         try {
-            FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+            FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
             return new ChunkFile(path, cache, channel, channel.size());
         } catch (IOException e) {
             throw failed(e, path);
@@ -86,9 +91,15 @@ public final class ChunkFile {
     private HedgerowException damaged() {
         damaged = true;
         return HedgerowException.of(
-                Failure.CORRUPT,
-                "The file %s with a graph is damaged. Try again: the graph is read again."
+                Failure.UNAVAILABLE,
+                "The snapshot file %s is damaged. No data is lost. Try again: the graph is read from the store."
                         .formatted(path));
+    }
+
+    private HedgerowException damaged(IOException cause) {
+        HedgerowException failure = damaged();
+        failure.addSuppressed(cause);
+        return failure;
     }
 
     /** Whether some bytes could not be read as they were written, so that the file is of no use. */
@@ -96,11 +107,47 @@ public final class ChunkFile {
         return damaged;
     }
 
+    /** Whether a directory was written, or the file was opened. */
+    public boolean isComplete() {
+        return complete > 0;
+    }
+
     /**
-     * Not if it was opened, or if most chunks are probably obsolete because others replaced them.
+     * Compares all bytes of an earlier process with their checksums, once. A query would otherwise
+     * meet the damage when it has already sent rows.
+     *
+     * @throws HedgerowException UNAVAILABLE if the file is damaged
      */
-    public boolean takesMoreChunks() {
-        return isOwn && (complete == 0 || size() <= 3 * complete);
+    public void verify() {
+        ByteBuffer window = ByteBuffer.allocate(BUFFER).limit(0);
+        for (long at = 0, end = unverified; at < end; ) {
+            ByteBuffer frame = window(window, at, FRAME, end);
+            int length = frame.getInt();
+            int checksum = frame.getInt();
+            var sum = new CRC32C();
+            at += FRAME;
+            for (int left = length, part; left > 0; left -= part, at += part) {
+                part = Math.min(left, BUFFER);
+                sum.update(window(window, at, part, end));
+            }
+            if (length < 0 || (int) sum.getValue() != checksum) {
+                throw damaged();
+            }
+        }
+        unverified = 0;
+    }
+
+    /** The next bytes of a sequential read. The window has those that were read ahead. */
+    private ByteBuffer window(ByteBuffer window, long at, int length, long end) {
+        if (at + length > end) {
+            throw damaged();
+        }
+        if (window.remaining() < length) {
+            fill(window.clear().limit((int) Math.min(BUFFER, end - at)), at);
+        }
+        ByteBuffer bytes = window.slice(window.position(), length);
+        window.position(window.position() + length);
+        return bytes;
     }
 
     public Path path() {
@@ -122,25 +169,29 @@ public final class ChunkFile {
     }
 
     /** Appends bytes, and returns their position. */
-    long append(ByteBuffer bytes) {
+    long append(ByteBuffer bytes, int checksum) {
         lock.lock();
         try {
-            long position = written + buffer.position();
-            if (bytes.remaining() > buffer.remaining()) {
+            long position = written + buffer.position() + FRAME;
+            if (FRAME + bytes.remaining() > buffer.remaining()) {
                 flush();
                 if (buffer.capacity() == 0) {
                     buffer = ByteBuffer.allocate(BUFFER);
                 }
             }
-            if (bytes.remaining() > buffer.remaining()) {
-                write(bytes);
+            if (FRAME + bytes.remaining() > buffer.remaining()) {
+                write(framed(ByteBuffer.allocate(FRAME + bytes.remaining()), bytes, checksum).flip());
             } else {
-                buffer.put(bytes);
+                var _ = framed(buffer, bytes, checksum);
             }
             return position;
         } finally {
             lock.unlock();
         }
+    }
+
+    private static ByteBuffer framed(ByteBuffer into, ByteBuffer bytes, int checksum) {
+        return into.putInt(bytes.remaining()).putInt(checksum).put(bytes);
     }
 
     private void write(ByteBuffer bytes) {
@@ -156,14 +207,15 @@ public final class ChunkFile {
     }
 
     private void flush() {
-        write(buffer.flip());
+        // after a full disk, the buffer is written again
+        write(buffer.duplicate().flip());
         buffer.clear();
     }
 
     /**
      * Reads bytes that were appended.
      *
-     * @throws HedgerowException CORRUPT if they changed
+     * @throws HedgerowException UNAVAILABLE if they changed
      */
     ByteBuffer read(long position, int length, int checksum) {
         if (position + length > written) {
@@ -183,6 +235,11 @@ public final class ChunkFile {
 
     private ByteBuffer read(long position, int length) {
         ByteBuffer bytes = ByteBuffer.allocate(length);
+        fill(bytes, position);
+        return bytes;
+    }
+
+    private void fill(ByteBuffer bytes, long position) {
         use(
                 true,
                 () -> {
@@ -192,7 +249,7 @@ public final class ChunkFile {
                         }
                     }
                 });
-        return bytes.flip();
+        bytes.flip();
     }
 
     private interface Transfer {
@@ -209,10 +266,10 @@ public final class ChunkFile {
             transfer.run();
         } catch (IOException e) {
             // a full disk leaves the file readable
-            if (isRead || !channel.isOpen()) {
+            if (!channel.isOpen()) {
                 damaged = true;
             }
-            throw failed(e, path);
+            throw isRead ? damaged(e) : failed(e, path);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -233,13 +290,14 @@ public final class ChunkFile {
         lock.lock();
         try {
             ByteBuffer trailer = ByteBuffer.allocate(TRAILER);
-            long position = append(ByteBuffer.wrap(directory));
-            trailer.putLong(position).putInt(checksum(ByteBuffer.wrap(directory))).putLong(MAGIC);
-            append(trailer.flip());
+            int checksum = checksum(ByteBuffer.wrap(directory));
+            long position = append(ByteBuffer.wrap(directory), checksum);
+            trailer.putLong(position).putInt(checksum).putLong(MAGIC).flip();
+            var _ = append(trailer, checksum(trailer));
             flush();
             buffer = ByteBuffer.allocate(0);
             use(false, () -> channel.force(true));
-            complete = complete == 0 ? written : complete;
+            complete = written;
         } finally {
             lock.unlock();
         }
@@ -248,16 +306,17 @@ public final class ChunkFile {
     /**
      * The last directory.
      *
-     * @throws HedgerowException CORRUPT when the file does not end with one
+     * @throws HedgerowException UNAVAILABLE when the file does not end with one
      */
     public ByteBuffer readDirectory() {
-        if (written < TRAILER) {
+        long end = complete;
+        if (end < TRAILER) {
             throw damaged();
         }
-        ByteBuffer trailer = read(written - TRAILER, TRAILER);
+        ByteBuffer trailer = read(end - TRAILER, TRAILER);
         long position = trailer.getLong();
         int checksum = trailer.getInt();
-        long length = written - TRAILER - position;
+        long length = end - TRAILER - FRAME - position;
         if (trailer.getLong() != MAGIC || position < 0 || length < 0 || length > 1 << 30) {
             throw damaged();
         }

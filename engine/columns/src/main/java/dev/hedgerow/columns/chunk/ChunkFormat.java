@@ -12,10 +12,25 @@ public interface ChunkFormat<T> {
     ByteBuffer write(T chunk);
 
     /** The chunk for the bytes of {@link #write}. */
-    T read(ByteBuffer bytes);
+    T read(ByteBuffer bytes, ChunkFile file);
 
     /** Approximate bytes of a chunk in memory. */
     long bytes(T chunk);
+
+    /** The same chunk with its long values in a file, which is how it is written there. */
+    default T withOverflow(T chunk, ChunkFile file) {
+        return chunk;
+    }
+
+    /** The same chunk with all its values in memory. */
+    default T withoutOverflow(T chunk) {
+        return chunk;
+    }
+
+    /** Approximate bytes that the overflow values of a chunk would need in memory. */
+    default long overflowBytes(T chunk) {
+        return 0;
+    }
 
     /** Integers of 32 bits. */
     ChunkFormat<int[]> INTEGERS =
@@ -28,7 +43,7 @@ public interface ChunkFormat<T> {
                 }
 
                 @Override
-                public int[] read(ByteBuffer bytes) {
+                public int[] read(ByteBuffer bytes, ChunkFile file) {
                     var chunk = new int[bytes.remaining() / Integer.BYTES];
                     bytes.asIntBuffer().get(chunk);
                     return chunk;

@@ -1,5 +1,9 @@
 package dev.hedgerow.columns.chunk;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.nio.charset.StandardCharsets;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
@@ -7,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The form of a column's chunks in files: {@code [1 B kind][4 B rows][4 B words of the null
- * bitmap][bitmap][values]}. Texts and objects are their ends and their bytes.
+ * bitmap][bitmap][values]}. Texts are their ends and their bytes. Objects are
+ * {@code [4 B pages][their places]}, and then each value that is not null: {@linkplain #encoded
+ * itself}, or {@code [1 B tag][2 B page][2 B index][4 B size]} for one on an overflow page.
  *
  * @param dictionary of the column
  * @param encode gives the bytes of a value in an {@link ObjectChunk}
@@ -17,12 +23,21 @@ public record ColumnFormat(
         Dictionary dictionary, Function<Object, byte[]> encode, Function<byte[], Object> decode)
         implements ChunkFormat<Chunk> {
     private static final int HEADER = 1 + 2 * Integer.BYTES;
+    /** A value with more bytes in memory goes to an overflow page. */
+    private static final int INLINE_MAX = 320;
+
     private static final byte LONG = 0;
     private static final byte INT = 1;
     private static final byte DOUBLE = 2;
     private static final byte CODE = 3;
     private static final byte TEXT = 4;
     private static final byte OBJECT = 5;
+    private static final byte LONG_TEXT = 6;
+
+    private static final byte STRING_TAG = 0;
+    private static final byte ENCODED_TAG = 1;
+    private static final byte OVERFLOW_TAG = 2;
+    private static final int OVERFLOW = 1 + 2 * Short.BYTES + Integer.BYTES;
 
     @Override
     public ByteBuffer write(Chunk chunk) {
@@ -49,7 +64,7 @@ public record ColumnFormat(
                         into.asIntBuffer().put(texts.codes());
                         yield into;
                     }
-                    case TextChunk texts -> texts(chunk, TEXT, texts.utf8(), texts.ends());
+                    case TextChunk texts -> texts(texts);
                     case ObjectChunk objects -> objects(objects);
                 };
         return bytes.rewind();
@@ -66,27 +81,64 @@ public record ColumnFormat(
         return bytes;
     }
 
-    private static ByteBuffer texts(Chunk chunk, byte kind, byte[] values, int[] ends) {
-        ByteBuffer bytes = begin(chunk, kind, Integer.BYTES * ends.length + values.length);
+    private static ByteBuffer texts(TextChunk chunk) {
+        int[] ends = chunk.ends();
+        ByteBuffer bytes = begin(chunk, TEXT, Integer.BYTES * ends.length + chunk.utf8().length);
         bytes.asIntBuffer().put(ends);
-        return bytes.position(bytes.position() + Integer.BYTES * ends.length).put(values);
+        return bytes.position(bytes.position() + Integer.BYTES * ends.length).put(chunk.utf8());
     }
 
     private ByteBuffer objects(ObjectChunk chunk) {
-        var values = new ByteArrayOutputStream();
-        var ends = new int[chunk.rows()];
-        for (int row = 0; row < ends.length; row++) {
-            Object value = chunk.get(row);
-            if (value != null) {
-                values.writeBytes(encode.apply(value));
+        var pages = new LinkedHashMap<StoredChunk<Object[]>, Integer>();
+        var values = new ArrayList<ByteBuffer>();
+        for (Object entry : chunk.entries()) {
+            if (entry instanceof OverflowValue(StoredChunk<Object[]> page, int index, int size)) {
+                pages.putIfAbsent(page, pages.size());
+                values.add(
+                        ByteBuffer.allocate(OVERFLOW)
+                                .put(OVERFLOW_TAG)
+                                .putShort(Objects.requireNonNull(pages.get(page)).shortValue())
+                                .putShort((short) index)
+                                .putInt(size)
+                                .flip());
+            } else if (entry != null) {
+                values.add(encoded(entry));
             }
-            ends[row] = values.size();
         }
-        return texts(chunk, OBJECT, values.toByteArray(), ends);
+        int length =
+                Integer.BYTES
+                        + StoredChunk.PLACE * pages.size()
+                        + values.stream().mapToInt(ByteBuffer::remaining).sum();
+        ByteBuffer bytes = begin(chunk, chunk.isText() ? LONG_TEXT : OBJECT, length);
+        bytes.putInt(pages.size());
+        pages.keySet().forEach(page -> page.writePlace(bytes));
+        values.forEach(bytes::put);
+        return bytes;
+    }
+
+    /** One object: {@code [1 B tag][4 B length][bytes]}. */
+    ByteBuffer encoded(Object value) {
+        byte[] bytes =
+                value instanceof String text
+                        ? text.getBytes(StandardCharsets.UTF_8)
+                        : encode.apply(value);
+        return ByteBuffer.allocate(1 + Integer.BYTES + bytes.length)
+                .put(value instanceof String ? STRING_TAG : ENCODED_TAG)
+                .putInt(bytes.length)
+                .put(bytes)
+                .flip();
+    }
+
+    /** Reads the next result of {@link #encoded}. */
+    Object decoded(ByteBuffer bytes) {
+        boolean isString = bytes.get() == STRING_TAG;
+        var value = new byte[bytes.getInt()];
+        bytes.get(value);
+        return isString ? new String(value, StandardCharsets.UTF_8) : decode.apply(value);
     }
 
     @Override
-    public Chunk read(ByteBuffer bytes) {
+    public Chunk read(ByteBuffer bytes, ChunkFile file) {
         byte kind = bytes.get();
         int rows = bytes.getInt();
         int words = bytes.getInt();
@@ -104,7 +156,7 @@ public record ColumnFormat(
                 int[] ends = integers(bytes, rows);
                 yield new TextChunk(rest(bytes), ends, nulls);
             }
-            case OBJECT -> objects(bytes, rows, nulls);
+            case OBJECT, LONG_TEXT -> ObjectChunk.of(objects(bytes, rows, nulls, file), kind == LONG_TEXT);
             default -> throw new IllegalStateException("No kind of chunk " + kind);
         };
     }
@@ -129,18 +181,55 @@ public record ColumnFormat(
         return rest;
     }
 
-    private Chunk objects(ByteBuffer bytes, int rows, long @Nullable [] nulls) {
-        int[] ends = integers(bytes, rows);
-        var chunk = new ChunkBuilder(ChunkBuilder.Form.OBJECT, dictionary, false);
-        int from = 0;
-        for (int row = 0; row < rows; row++) {
-            var value = new byte[ends[row] - from];
-            bytes.get(value);
-            from = ends[row];
-            boolean missing = nulls != null && (nulls[row >>> 6] >>> row & 1) != 0;
-            chunk.add(missing ? null : decode.apply(value));
+    private @Nullable Object[] objects(
+            ByteBuffer bytes, int rows, long @Nullable [] nulls, ChunkFile file) {
+        var format = new OverflowFormat(this);
+        var pages = new ArrayList<StoredChunk<Object[]>>();
+        for (int left = bytes.getInt(); left > 0; left--) {
+            pages.add(StoredChunk.readPlace(bytes, format, file));
         }
-        return chunk.build();
+        var values = new @Nullable Object[rows];
+        for (int row = 0; row < rows; row++) {
+            if (nulls != null && (nulls[row >>> 6] >>> row & 1) != 0) {
+                continue;
+            }
+            if (bytes.get(bytes.position()) == OVERFLOW_TAG) {
+                bytes.position(bytes.position() + 1);
+                values[row] =
+                        new OverflowValue(
+                                pages.get(bytes.getShort()), bytes.getShort(), bytes.getInt());
+            } else {
+                values[row] = decoded(bytes);
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public Chunk withOverflow(Chunk chunk, ChunkFile file) {
+        if (!(chunk instanceof ObjectChunk objects)) {
+            return chunk;
+        }
+        @Nullable Object[] values = objects.entries();
+        new OverflowFormat(this).move(values, INLINE_MAX, file);
+        return ObjectChunk.of(values, objects.isText());
+    }
+
+    @Override
+    public Chunk withoutOverflow(Chunk chunk) {
+        if (!(chunk instanceof ObjectChunk objects) || chunk.overflowBytes() == 0) {
+            return chunk;
+        }
+        var values = new @Nullable Object[chunk.rows()];
+        for (int row = 0; row < values.length; row++) {
+            values[row] = chunk.get(row);
+        }
+        return ObjectChunk.of(values, objects.isText());
+    }
+
+    @Override
+    public long overflowBytes(Chunk chunk) {
+        return chunk.overflowBytes();
     }
 
     @Override

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * no lock.
  */
 public final class Dictionary implements TextCodes {
-    private static final int WORD = 64;
+    /** A word has two headers, since it is kept in UTF-8 and as a string. */
+    private static final int WORD = 80;
 
     /** Replaced as a whole when it grows, so that readers always see the texts of their codes. */
     private volatile Words words = new Words(new byte[16][], new String[16]);
@@ -112,7 +113,7 @@ public final class Dictionary implements TextCodes {
     }
 
     public long bytes() {
-        return bytes + 4L * places.length;
+        return 2 * bytes - (long) WORD * size + 4L * places.length;
     }
 
     /** All texts by their codes, each with its length before it. */

@@ -23,6 +23,27 @@ public interface Footprint<T> {
         <T> void visit(T part, Footprint<T> footprint);
     }
 
+    /** Adds up the bytes that parts would need if those in files were in memory as well. */
+    final class Loaded implements Visitor {
+        private long bytes;
+
+        @Override
+        public <T> void visit(T part, Footprint<T> footprint) {
+            bytes +=
+                    footprint.bytes(part)
+                            + switch (part) {
+                                case CachedChunk<?> cached -> cached.storedBytes();
+                                case Chunk chunk -> chunk.overflowBytes();
+                                default -> 0;
+                            };
+            footprint.children(part, this);
+        }
+
+        public long bytes() {
+            return bytes;
+        }
+    }
+
     /** Adds up the bytes of parts and all their descendants. */
     final class Sum implements Visitor {
         private long bytes;

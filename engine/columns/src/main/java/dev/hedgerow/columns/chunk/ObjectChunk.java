@@ -1,19 +1,55 @@
 package dev.hedgerow.columns.chunk;
 
+import dev.hedgerow.kernel.HeapSize;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Column chunk for values without a compact form, such as decimals, lists and embeddings. */
+/**
+ * Column chunk for values without a compact form, such as long texts, decimals, lists and
+ * embeddings. The versions of a chunk share its values instead of copying them.
+ */
 public final class ObjectChunk extends Chunk {
+    /** Values, or the {@link OverflowValue} of one that is in a file. */
     private final @Nullable Object[] values;
-    private final long valueBytes;
 
-    ObjectChunk(@Nullable Object[] values, long valueBytes, long @Nullable [] nulls) {
-        super(nulls);
+    private final long valueBytes;
+    private final long overflowBytes;
+    private final boolean isText;
+
+    private ObjectChunk(
+            @Nullable Object[] values, long valueBytes, long overflowBytes, boolean isText) {
+        super(nulls(values));
         this.values = values;
         this.valueBytes = valueBytes;
+        this.overflowBytes = overflowBytes;
+        this.isText = isText;
+    }
+
+    /**
+     * @param isText whether all values are known to be strings
+     */
+    static ObjectChunk of(@Nullable Object[] values, boolean isText) {
+        long bytes = 0;
+        long overflow = 0;
+        for (Object value : values) {
+            bytes += resident(value);
+            overflow += overflow(value);
+        }
+        return new ObjectChunk(values, bytes, overflow, isText);
+    }
+
+    private static long @Nullable [] nulls(@Nullable Object[] values) {
+        long[] nulls = null;
+        for (int row = 0; row < values.length; row++) {
+            if (values[row] == null) {
+                nulls = nulls == null ? new long[(values.length + 63) / 64] : nulls;
+                nulls[row >>> 6] |= 1L << row;
+            }
+        }
+        return nulls;
     }
 
     /**
@@ -21,28 +57,41 @@ public final class ObjectChunk extends Chunk {
      *
      * @param changes by the row in the column
      */
-    public ObjectChunk with(Map<Integer, @Nullable Object> changes) {
+    ObjectChunk with(Map<Integer, @Nullable Object> changes) {
         int rows = Math.max(values.length, (Collections.max(changes.keySet()) & MASK) + 1);
         @Nullable Object[] next = Arrays.copyOf(values, rows);
         long bytes = valueBytes;
+        long overflow = overflowBytes;
+        boolean staysText = isText;
         for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
             int row = change.getKey() & MASK;
-            bytes += bytes(change.getValue()) - bytes(next[row]);
-            next[row] = change.getValue();
+            Object value = change.getValue();
+            bytes += resident(value) - resident(next[row]);
+            overflow -= overflow(next[row]);
+            staysText &= value == null || value instanceof String;
+            next[row] = value;
         }
-        var nulls = new long[(rows + 63) / 64];
-        boolean hasNulls = false;
-        for (int row = 0; row < rows; row++) {
-            if (next[row] == null) {
-                nulls[row >>> 6] |= 1L << row;
-                hasNulls = true;
-            }
-        }
-        return new ObjectChunk(next, bytes, hasNulls ? nulls : null);
+        return new ObjectChunk(next, bytes, overflow, staysText);
     }
 
-    private static long bytes(@Nullable Object value) {
-        return value == null ? 0 : ChunkBuilder.bytes(value);
+    /** The bytes of an entry in memory. Overflow values share the reference to their page. */
+    static long resident(@Nullable Object entry) {
+        return entry instanceof OverflowValue stored
+                ? OverflowValue.BYTES + (stored.index() == 0 ? StoredChunk.BYTES : 0)
+                : HeapSize.of(entry);
+    }
+
+    private static long overflow(@Nullable Object entry) {
+        return entry instanceof OverflowValue stored ? stored.bytes() : 0;
+    }
+
+    /** A copy of the values, in which those in files are not read. */
+    @Nullable Object[] entries() {
+        return values.clone();
+    }
+
+    boolean isText() {
+        return isText;
     }
 
     @Override
@@ -52,15 +101,28 @@ public final class ObjectChunk extends Chunk {
 
     @Override
     Object value(int row) {
-        Object value = values[row];
-        if (value == null) {
-            throw new IllegalStateException("Row " + row + " is null");
-        }
-        return value;
+        Object value = Objects.requireNonNull(values[row]);
+        return value instanceof OverflowValue stored ? stored.get() : value;
+    }
+
+    @Override
+    public boolean hasValueOf(Chunk other, int row) {
+        return (other instanceof ObjectChunk objects
+                        && has(row)
+                        && other.has(row)
+                        && values[row] instanceof OverflowValue own
+                        && objects.values[row] instanceof OverflowValue stored
+                        && own.hasPlaceOf(stored))
+                || super.hasValueOf(other, row);
     }
 
     @Override
     long arrayBytes() {
         return 8L * values.length + valueBytes;
+    }
+
+    @Override
+    long overflowBytes() {
+        return overflowBytes;
     }
 }

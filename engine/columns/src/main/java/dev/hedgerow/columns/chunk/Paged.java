@@ -40,7 +40,7 @@ public final class Paged<T> {
     }
 
     private static @Nullable Object chunk(@Nullable Object entry) {
-        return entry instanceof StoredChunk<?> stored ? stored.get() : entry;
+        return entry instanceof CachedChunk<?> cached ? cached.get() : entry;
     }
 
     /** Whether another list has the same object at an index. It reads no file. */
@@ -78,13 +78,20 @@ public final class Paged<T> {
         return stored.build();
     }
 
-    /** The same list with all chunks in memory. It has no nulls. */
+    /** The same list with all chunks in memory, for one that was read from a file. */
     public Paged<T> inMemory() {
         Editor<T> loaded = edit();
         for (int i = 0; i < size; i++) {
-            loaded.put(i, read(pages[i >>> SHIFT][i & MASK]));
+            Object entry = pages[i >>> SHIFT][i & MASK];
+            if (entry instanceof CachedChunk<?> cached) {
+                loaded.put(i, withoutOverflow(cached));
+            }
         }
         return loaded.build();
+    }
+
+    private static <C> C withoutOverflow(CachedChunk<C> chunk) {
+        return chunk.format().withoutOverflow(chunk.read());
     }
 
     @SuppressWarnings("unchecked")
@@ -92,7 +99,7 @@ public final class Paged<T> {
         if (entry == null) {
             throw new IllegalStateException("A list in a file has no nulls");
         }
-        return entry instanceof StoredChunk<?> stored ? (T) stored.read() : (T) entry;
+        return entry instanceof CachedChunk<?> cached ? (T) cached.read() : (T) entry;
     }
 
     /** Where the chunks of a list are, which has all of them in a file. */
@@ -145,8 +152,8 @@ public final class Paged<T> {
         @SuppressWarnings("unchecked")
         public void children(@Nullable Object[] page, Visitor visitor) {
             for (Object entry : page) {
-                if (entry instanceof StoredChunk<?>) {
-                    visitor.visit(entry, _ -> StoredChunk.BYTES);
+                if (entry instanceof CachedChunk<?> cached) {
+                    visitor.<CachedChunk<?>>visit(cached, CachedChunk::residentBytes);
                 } else if (entry != null) {
                     visitor.visit((T) entry, chunks);
                 }
@@ -185,7 +192,12 @@ public final class Paged<T> {
             put(size, target.put(chunk, format));
         }
 
-        private void put(int index, @Nullable Object entry) {
+        /** The chunk or its {@link CachedChunk}. It reads no file. */
+        @Nullable Object entry(int index) {
+            return pages[index >>> SHIFT][index & MASK];
+        }
+
+        void put(int index, @Nullable Object entry) {
             int page = index >>> SHIFT;
             if (page == pages.length) {
                 pages = Arrays.copyOf(pages, page + 1);

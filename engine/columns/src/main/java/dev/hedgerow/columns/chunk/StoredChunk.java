@@ -1,92 +1,108 @@
 package dev.hedgerow.columns.chunk;
 
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 
-/** A chunk in a file. It is also in memory while it is in use. */
-final class StoredChunk<T> {
+/** A chunk in a file. */
+final class StoredChunk<T> extends CachedChunk<T> {
     /** Approximate memory without the chunk. */
-    static final int BYTES = 72;
+    static final int BYTES = 80;
+
+    /** Bytes of {@link #writePlace}. */
+    static final int PLACE = 3 * Long.BYTES + 2 * Integer.BYTES;
 
     private final ChunkFile file;
     private final ChunkFormat<T> format;
     private final long position;
     private final int length;
     private final int checksum;
-    private final AtomicReference<@Nullable T> loaded = new AtomicReference<>();
+    private final long bytes;
+    private final long overflowBytes;
 
-    /** Whether it was used since the cache looked for chunks to drop. */
-    private volatile boolean recent;
-
-    /**
-     * A chunk of an existing file.
-     *
-     * @param position of its first byte
-     * @param length in bytes
-     */
-    StoredChunk(ChunkFile file, ChunkFormat<T> format, long position, int length, int checksum) {
+    private StoredChunk(
+            ChunkFile file,
+            ChunkFormat<T> format,
+            long position,
+            int length,
+            int checksum,
+            long bytes,
+            long overflowBytes) {
         this.file = file;
         this.format = format;
         this.position = position;
         this.length = length;
         this.checksum = checksum;
+        this.bytes = bytes;
+        this.overflowBytes = overflowBytes;
     }
 
-    /** Appends a chunk to a file. */
-    static <T> StoredChunk<T> append(T chunk, ChunkFormat<T> format, ChunkFile file) {
+    /** Appends a chunk to a file, after its long values. */
+    static <T> StoredChunk<T> append(T whole, ChunkFormat<T> format, ChunkFile file) {
+        T chunk = format.withOverflow(whole, file);
         ByteBuffer bytes = format.write(chunk);
         int checksum = ChunkFile.checksum(bytes);
         int length = bytes.remaining();
-        return new StoredChunk<>(file, format, file.append(bytes), length, checksum);
+        return new StoredChunk<>(
+                file,
+                format,
+                file.append(bytes, checksum),
+                length,
+                checksum,
+                format.bytes(chunk),
+                format.overflowBytes(chunk));
     }
 
-    T get() {
-        T chunk = loaded.get();
-        if (chunk == null) {
-            return load();
-        }
-        if (!recent) {
-            recent = true;
-        }
-        return chunk;
+    @Override
+    ChunkFile file() {
+        return file;
     }
 
-    private T load() {
-        T chunk = read();
-        if (loaded.compareAndSet(null, chunk)) {
-            file.cache().add(this, format.bytes(chunk));
-        }
-        return chunk;
+    @Override
+    ChunkFormat<T> format() {
+        return format;
     }
 
-    /** Reads the chunk without keeping it. */
+    @Override
     T read() {
-        return format.read(file.read(position, length, checksum));
+        return format.read(file.read(position, length, checksum), file);
     }
 
-    /** Drops the chunk from memory, unless it was used since the last call. */
-    boolean drop() {
-        if (recent) {
-            recent = false;
-            return false;
-        }
-        loaded.set(null);
-        return true;
+    @Override
+    long residentBytes() {
+        return BYTES;
     }
 
+    @Override
+    long storedBytes() {
+        return bytes + overflowBytes;
+    }
+
+    /** Approximate bytes of the chunk in memory, without its overflow values. */
+    long bytes() {
+        return bytes;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
     boolean isIn(ChunkFile other) {
         return file == other;
     }
 
-    /** Appends where the chunk is, in {@link #PLACE} bytes. */
-    void writePlace(ByteBuffer into) {
-        into.putLong(position).putInt(length).putInt(checksum);
+    boolean hasPlaceOf(StoredChunk<?> other) {
+        return other.isIn(file) && other.position == position;
     }
 
-    static final int PLACE = Long.BYTES + 2 * Integer.BYTES;
+    /** Appends where the chunk is, and how large. */
+    void writePlace(ByteBuffer into) {
+        into.putLong(position).putInt(length).putInt(checksum).putLong(bytes).putLong(overflowBytes);
+    }
 
     static <T> StoredChunk<T> readPlace(ByteBuffer from, ChunkFormat<T> format, ChunkFile file) {
-        return new StoredChunk<>(file, format, from.getLong(), from.getInt(), from.getInt());
+        return new StoredChunk<>(
+                file,
+                format,
+                from.getLong(),
+                from.getInt(),
+                from.getInt(),
+                from.getLong(),
+                from.getLong());
     }
 }

@@ -1,5 +1,9 @@
 package dev.hedgerow.columns.open;
 
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 import dev.hedgerow.columns.chunk.Dictionary;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -18,6 +22,33 @@ final class LabelSets {
     private final Dictionary dictionary;
     private final Map<Integer, Set<String>> decoded = new ConcurrentHashMap<>();
 
+    /** Each label is one string, in however many sets it is. */
+    private final Map<String, String> names = new ConcurrentHashMap<>();
+
+    /** A node has few labels, and a hash set would need twenty times the memory for each. */
+    private static final class Labels extends AbstractSet<String> {
+        private final List<String> names;
+
+        Labels(List<String> names) {
+            this.names = names;
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            return names.iterator();
+        }
+
+        @Override
+        public boolean contains(@Nullable Object name) {
+            return names.contains(name);
+        }
+
+        @Override
+        public int size() {
+            return names.size();
+        }
+    }
+
     LabelSets(Dictionary dictionary) {
         this.dictionary = dictionary;
     }
@@ -30,10 +61,12 @@ final class LabelSets {
     Set<String> labels(int code) {
         Set<String> known = decoded.get(code);
         if (known == null) {
-            List<String> parts = List.of(dictionary.text(code).split(END, -1));
-            known =
-                    Collections.unmodifiableSet(
-                            new LinkedHashSet<>(parts.subList(0, parts.size() - 1)));
+            String all = new String(dictionary.utf8(code), StandardCharsets.UTF_8);
+            List<String> parts = List.of(all.split(END, -1));
+            known = new Labels(
+                    parts.subList(0, parts.size() - 1).stream()
+                            .map(name -> names.computeIfAbsent(name, _ -> name))
+                            .toList());
             decoded.put(code, known);
         }
         return known;

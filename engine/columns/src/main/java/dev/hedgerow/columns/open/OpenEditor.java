@@ -1,5 +1,9 @@
 package dev.hedgerow.columns.open;
 
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Paged;
@@ -37,8 +41,8 @@ public final class OpenEditor {
 
     private static final int BATCH = 4_096;
 
-    /** The size is measured after so many batches. */
-    private static final int MEASURED = 8;
+    /** The size is measured after so many bytes of rows, which also end a batch. */
+    private static final int MEASURED_BYTES = 4 << 20;
 
     private final OpenTables old;
     private final OpenTableEditor nodes;
@@ -193,29 +197,40 @@ public final class OpenEditor {
                 old.schema(), allNodes, allRelationships, retired.build(check), links);
     }
 
-    /** Reads a view of an open graph into tables whose chunks are where the target puts them. */
-    public static OpenTables read(GraphView view, ChunkTarget target) {
+    /**
+     * Reads a view of an open graph into tables whose chunks are where the target puts them.
+     *
+     * @param resident is told the bytes that stay in memory, whenever the chunks have moved to the
+     *     file; it can end the work with an exception
+     */
+    public static OpenTables read(GraphView view, ChunkTarget target, LongConsumer resident) {
         Schema schema = view.schema();
+        UnaryOperator<OpenTables> fit =
+                grown -> {
+                    if (!target.overflows(grown.bytes())) {
+                        return grown;
+                    }
+                    OpenTables stored = grown.in(target.file());
+                    resident.accept(stored.bytes());
+                    return stored;
+                };
         OpenTables tables = OpenTables.empty(schema);
         tables =
                 inBatches(
                         tables,
                         view.nodes(schema.node(OpenRow.NODE).orElseThrow()),
                         (editor, node) ->
-                                editor.addNode(OpenEntity.of(OpenRow.of(node.values()), -1, -1)),
-                        target);
+                                editor.addNode(OpenEntity.of(OpenRow.of(node.values()), -1, -1)), fit);
         tables =
                 inBatches(
                         tables,
                         view.nodes(schema.node(OpenRow.RETIRED).orElseThrow()),
-                        (editor, node) -> editor.setRetired(id(node.key()), true),
-                        target);
+                        (editor, node) -> editor.setRetired(id(node.key()), true), fit);
         tables =
                 inBatches(
                         tables,
                         view.edges(schema.edges().getFirst()),
-                        (editor, edge) -> editor.addRelationship(editor.entity(edge)),
-                        target);
+                        (editor, edge) -> editor.addRelationship(editor.entity(edge)), fit);
         OpenTable relationships = tables.relationships();
         var links = new LinkedHashMap<String, Links>();
         for (Map.Entry<String, int[]> cluster : relationships.layout().chunks().entrySet()) {
@@ -235,13 +250,15 @@ public final class OpenEditor {
      * blocks for each batch.
      */
     private static <T> OpenTables inBatches(
-            OpenTables start, Iterable<T> rows, BiConsumer<OpenEditor, T> add, ChunkTarget target) {
+            OpenTables start, Iterable<T> rows, BiConsumer<OpenEditor, T> add, UnaryOperator<OpenTables> fit) {
         OpenTables tables = start;
-        int batches = -1;
+        long unmeasured = 0;
         for (Iterator<T> left = rows.iterator(); left.hasNext(); ) {
             var editor = new OpenEditor(tables);
-            for (int i = 0; i < BATCH && left.hasNext(); i++) {
-                add.accept(editor, left.next());
+            for (int i = 0; i < BATCH && unmeasured < MEASURED_BYTES && left.hasNext(); i++) {
+                T row = left.next();
+                unmeasured += HeapSize.of(row instanceof Node node ? node.values() : ((Edge) row).values());
+                add.accept(editor, row);
             }
             tables =
                     new OpenTables(
@@ -250,8 +267,9 @@ public final class OpenEditor {
                             editor.relationships.build(() -> {}),
                             editor.retired.build(() -> {}),
                             Map.of());
-            if (++batches % MEASURED == 0 && target.overflows(tables.bytes())) {
-                tables = tables.in(Objects.requireNonNull(target.file()));
+            if (unmeasured >= MEASURED_BYTES || !left.hasNext()) {
+                unmeasured = 0;
+                tables = fit.apply(tables);
             }
         }
         return tables;

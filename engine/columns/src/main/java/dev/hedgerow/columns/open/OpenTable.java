@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
@@ -206,8 +207,8 @@ record OpenTable(
                 : exists(id - HASHES) ? IntStream.of((int) (id - HASHES)) : IntStream.empty();
     }
 
-    OpenTable withColumns(Set<String> names) {
-        return new OpenTable(layout, fixed, identities, properties.withColumns(names), index);
+    OpenTable withColumns(Set<String> names, ChunkTarget target) {
+        return new OpenTable(layout, fixed, identities, properties.withColumns(names, target), index);
     }
 
     OpenTable in(ChunkFile file) {
@@ -228,9 +229,18 @@ record OpenTable(
                 index);
     }
 
+    /** See {@link Column#growth}. */
+    long growth() {
+        long growth = identities.growth() + properties.rest().growth();
+        for (Column column : properties.columns().values()) {
+            growth += column.growth();
+        }
+        return growth;
+    }
+
     void measure(Footprint.Visitor visitor) {
         // a label set is also in memory as an object
-        visitor.visit(layout.labels(), labels -> 4 * labels.dictionary().bytes());
+        visitor.visit(layout.labels(), labels -> labels.dictionary().bytes() + 128L * labels.dictionary().size());
         visitor.visit(layout.counts(), Footprint.INTEGERS);
         fixed.all().forEach(each -> each.measure(visitor, Footprint.INTEGERS));
         identities.measure(visitor);
@@ -257,11 +267,11 @@ record OpenTable(
 
     static OpenTable read(ByteBuffer in, ChunkFile file) {
         var labels = new LabelSets(Dictionary.read(TablesDirectory.section(in)));
-        int[] counts = ChunkFormat.INTEGERS.read(TablesDirectory.section(in));
+        int[] counts = ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file);
         var chunks = new LinkedHashMap<String, int[]>();
         TablesDirectory.names(in)
                 .forEach(name ->
-                        chunks.put(name, ChunkFormat.INTEGERS.read(TablesDirectory.section(in))));
+                        chunks.put(name, ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file)));
         Fixed fixed =
                 empty().fixed()
                         .map(_ ->

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.table.Adjacency;
@@ -52,15 +53,15 @@ public final class OpenTables implements Tables {
     public static OpenTables empty(Schema schema) {
         return new OpenTables(
                         schema, OpenTable.empty(), OpenTable.empty(), OpenTable.empty(), Map.of())
-                .migrated(schema);
+                .migrated(schema, ChunkTarget.memory());
     }
 
     /** The same entities with another version of the schema. */
-    public OpenTables migrated(Schema other) {
+    public OpenTables migrated(Schema other, ChunkTarget target) {
         return new OpenTables(
                 other,
-                nodes.withColumns(indexed(other, true)),
-                relationships.withColumns(indexed(other, false)),
+                nodes.withColumns(indexed(other, true), target),
+                relationships.withColumns(indexed(other, false), target),
                 retired,
                 links);
     }
@@ -168,6 +169,11 @@ public final class OpenTables implements Tables {
             each.outgoing().measure(visitor);
             each.incoming().measure(visitor);
         }
+    }
+
+    @Override
+    public long growth() {
+        return nodes.growth() + relationships.growth();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.columns.table.Column;
 import dev.hedgerow.schema.OpenValues;
 import java.util.LinkedHashMap;
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
     /** Further names get a column only for an index. */
     static final int COLUMNS_MAX = 128;
+
+    /** A new column gets its values in steps of this size. */
+    private static final int STEP_BYTES = 1 << 20;
 
     static PropertyColumns empty() {
         return new PropertyColumns(new TreeMap<>(), Column.sparse());
@@ -53,21 +58,29 @@ record PropertyColumns(NavigableMap<String, Column> columns, Column rest) {
     }
 
     /** The same properties, with a column for each of these names. */
-    PropertyColumns withColumns(Set<String> names) {
+    PropertyColumns withColumns(Set<String> names, ChunkTarget target) {
         var all = new TreeMap<>(columns);
-        for (String name : names) {
-            if (!all.containsKey(name)) {
-                var values = new TreeMap<Integer, @Nullable Object>();
-                for (int row = 0, end = rest.rows(); row < end; row++) {
-                    Object value = get(row, name);
-                    if (value != null) {
-                        values.put(row, value);
-                    }
-                }
-                all.put(name, Column.sparse().with(values, () -> {}));
+        names.forEach(name -> all.computeIfAbsent(name, _ -> extracted(name, target)));
+        return new PropertyColumns(all, rest);
+    }
+
+    private Column extracted(String name, ChunkTarget target) {
+        Column column = Column.sparse();
+        var values = new TreeMap<Integer, @Nullable Object>();
+        long bytes = 0;
+        for (int row = 0, end = rest.rows(); row < end; row++) {
+            Object value = get(row, name);
+            if (value != null) {
+                values.put(row, value);
+                bytes += HeapSize.of(value);
+            }
+            if (bytes > STEP_BYTES || row == end - 1) {
+                column = column.with(values, () -> {});
+                column = target.take(bytes) ? column : column.in(target.file());
+                bytes = 0;
             }
         }
-        return new PropertyColumns(all, rest);
+        return column;
     }
 
     PropertyColumns map(UnaryOperator<Column> change) {

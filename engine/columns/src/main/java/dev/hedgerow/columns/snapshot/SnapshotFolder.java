@@ -1,5 +1,8 @@
 package dev.hedgerow.columns.snapshot;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.concurrent.locks.ReentrantLock;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.open.OpenTables;
@@ -41,13 +44,20 @@ public final class SnapshotFolder {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
     /** Changes with the form of any chunk. A file in another format is not used. */
-    private static final int FORMAT = 3;
+    private static final int FORMAT = 4;
 
     /** The newest files of a graph that are kept. */
     private static final int FILES_MAX = 3;
 
     private final Path folder;
     private final ChunkCache cache;
+
+    /** The files that versions use. Each has one object, since two could not both append. */
+    private final Cache<Path, ChunkFile> open =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+    /** Held while a path is created, opened or deleted, because names are used again. */
+    private final ReentrantLock names = new ReentrantLock();
 
     /**
      * @param folder is created when it is needed
@@ -73,24 +83,48 @@ public final class SnapshotFolder {
     /** Creates an empty file for a version, and deletes the oldest ones of the graph. */
     public ChunkFile create(GraphId graph) {
         Path files = folder(graph);
+        names.lock();
         try {
             Files.createDirectories(files);
             List<Path> present = numbered(files);
             for (Path old :
                     present.subList(Math.min(FILES_MAX - 1, present.size()), present.size())) {
-                Files.deleteIfExists(old);
+                unlink(old);
             }
             // versions of several branches can spill at once
             long next = present.isEmpty() ? 1 : number(present.getFirst()) + 1;
-            return LongStream.iterate(next, number -> number + 1)
+            ChunkFile file = LongStream.iterate(next, number -> number + 1)
                     .mapToObj(
                             number -> ChunkFile.create(files.resolve(Long.toString(number)), cache))
                     .flatMap(Optional::stream)
                     .findFirst()
                     .orElseThrow();
+            open.put(file.path(), file);
+            return file;
         } catch (IOException e) {
             throw HedgerowException.ofFile(
                     e, "The directory %s for graphs could not be used".formatted(files));
+        } finally {
+            names.unlock();
+        }
+    }
+
+    private ChunkFile open(Path path) {
+        names.lock();
+        try {
+            return open.get(path, _ -> ChunkFile.open(path, cache));
+        } finally {
+            names.unlock();
+        }
+    }
+
+    private void unlink(Path path) throws IOException {
+        names.lock();
+        try {
+            Files.deleteIfExists(path);
+            open.invalidate(path);
+        } finally {
+            names.unlock();
         }
     }
 
@@ -171,7 +205,10 @@ public final class SnapshotFolder {
     /** A file that is not complete or does not fit is of no use, and the graph is read again. */
     private Optional<Saved> read(Graph graph, Path path) {
         try {
-            ChunkFile file = ChunkFile.open(path, cache);
+            ChunkFile file = open(path);
+            if (!file.isComplete() || file.isDamaged()) {
+                return Optional.empty();
+            }
             ByteBuffer directory = file.readDirectory();
             if (directory.getInt() != FORMAT) {
                 return Optional.empty();
@@ -190,7 +227,7 @@ public final class SnapshotFolder {
     /** Deletes a file that is damaged. Versions that use it can still read the rest. */
     public void delete(ChunkFile file) {
         try {
-            Files.deleteIfExists(file.path());
+            unlink(file.path());
         } catch (IOException e) {
             LOG.log(Level.WARNING, "A damaged file is left: " + file.path(), e);
         }
@@ -206,10 +243,10 @@ public final class SnapshotFolder {
         }
     }
 
-    private static void delete(Path files) {
+    private void delete(Path files) {
         try {
             for (Path file : numbered(files)) {
-                Files.deleteIfExists(file);
+                unlink(file);
             }
             Files.deleteIfExists(files);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.table;
 
+import dev.hedgerow.columns.chunk.ChunkEditor;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkBuilder;
 import dev.hedgerow.columns.chunk.ChunkFile;
@@ -39,26 +40,20 @@ public final class Column {
     private static final Chunk NO_ROWS =
             new ChunkBuilder(ChunkBuilder.Form.OBJECT, new Dictionary(), false).build();
 
-    /** A sparse column whose dictionary has reached this size gives no more codes. */
-    private static final int SPARSE_CODES_MAX = 512;
-
-    /**
-     * A longer text stays an object, which the versions of its chunk share instead of copying it.
-     */
-    private static final int SHARED_CHARACTERS = 256;
-
     private final ColumnType type;
     private final boolean isSparse;
     private final Dictionary dictionary;
     private final Paged<Chunk> chunks;
 
     private final ColumnIndex index;
+    private final long growth;
 
     public Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks) {
-        this(type, dictionary, chunks, new ColumnIndex());
+        this(type, dictionary, chunks, new ColumnIndex(), 0);
     }
 
-    private Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks, ColumnIndex index) {
+    private Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks, ColumnIndex index, long growth) {
+        this.growth = growth;
         this.index = index;
         this.type = type;
         this.isSparse = type.equals(ColumnType.ANY);
@@ -214,7 +209,14 @@ public final class Column {
         } else {
             into.begin(ValueVector.Kind.OBJECTS, count);
             for (int i = 0; i < count; i++) {
-                into.set(i, entities[i] < 0 ? null : get((int) entities[i]));
+                int row = (int) entities[i];
+                if (entities[i] < 0 || !chunk(row).has(row & Chunk.MASK)) {
+                    into.setNull(i);
+                } else if (chunk(row) instanceof ObjectChunk) {
+                    into.defer(i, () -> get(row));
+                } else {
+                    into.set(i, get(row));
+                }
             }
         }
     }
@@ -364,7 +366,7 @@ public final class Column {
             if (isSparse ? !chunk.has(place) : chunk.isNull(place)) {
                 continue;
             }
-            if (isSparse && chunk.form() != ChunkBuilder.Form.TEXT) {
+            if (!(chunk instanceof TextChunk || chunk instanceof CodeChunk)) {
                 return -1;
             }
             TextChunk texts = chunk instanceof TextChunk plain ? plain : null;
@@ -391,6 +393,8 @@ public final class Column {
      */
     public Column with(NavigableMap<Integer, @Nullable Object> changes, Runnable check) {
         Paged.Editor<Chunk> edited = chunks.edit();
+        var editor = new ChunkEditor(isSparse ? null : type.form(), dictionary);
+        long grown = growth;
         while (!changes.isEmpty()) {
             check.run();
             int number = changes.firstKey() >>> Chunk.SHIFT;
@@ -399,42 +403,22 @@ public final class Column {
             while (edited.size() <= number) {
                 edited.set(edited.size(), NO_ROWS);
             }
-            edited.set(number, changed(Objects.requireNonNull(edited.get(number)), inChunk));
+            grown += editor.set(edited, number, inChunk);
             inChunk.clear();
         }
-        return new Column(type, dictionary, edited.build(), index.derived());
+        return new Column(type, dictionary, edited.build(), index.derived(), grown);
     }
 
-    private Chunk changed(Chunk old, Map<Integer, @Nullable Object> changes) {
-        if (old instanceof ObjectChunk objects && old.rows() > 0) {
-            return objects.with(changes);
-        }
-        boolean coded =
-                (old.rows() == 0 || old instanceof CodeChunk)
-                        && !(isSparse && dictionary.size() >= SPARSE_CODES_MAX);
-        var builder =
-                new ChunkBuilder(
-                        isSparse ? form(old, changes.values()) : type.form(), dictionary, coded);
-        for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
-            builder.copy(old, change.getKey() & Chunk.MASK);
-            builder.add(change.getValue());
-        }
-        builder.copy(old, old.rows());
-        return builder.build();
+    /** By how many bytes {@link #with} has let the chunks in memory grow, over all versions. */
+    public long growth() {
+        return growth;
     }
 
-    private static ChunkBuilder.Form form(Chunk old, Collection<@Nullable Object> values) {
-        ChunkBuilder.Form form = old.rows() == 0 ? null : old.form();
-        for (Object value : values) {
-            if (value != null) {
-                boolean isLong = value instanceof String text && text.length() > SHARED_CHARACTERS;
-                form =
-                        !isLong && (form == null || form == ChunkBuilder.Form.of(value))
-                                ? ChunkBuilder.Form.of(value)
-                                : ChunkBuilder.Form.OBJECT;
-            }
-        }
-        return Objects.requireNonNullElse(form, ChunkBuilder.Form.OBJECT);
+    /** Approximate bytes that all values would need in memory. It reads no file. */
+    long loadedBytes() {
+        var loaded = new Footprint.Loaded();
+        chunks.measure(loaded, Chunk::bytes);
+        return loaded.bytes();
     }
 
     public void measure(Footprint.Visitor visitor) {
@@ -448,11 +432,11 @@ public final class Column {
 
     public Column in(ChunkFile file) {
         return new Column(
-                type, dictionary, chunks.in(file, type.format(dictionary)), index.derived());
+                type, dictionary, chunks.in(file, type.format(dictionary)), index.derived(), 0);
     }
 
     public Column inMemory() {
-        return new Column(type, dictionary, chunks.inMemory(), index.derived());
+        return new Column(type, dictionary, chunks.inMemory(), index.derived(), 0);
     }
 
     Dictionary dictionary() {

@@ -107,7 +107,9 @@ public record ColumnType(ValueType type) {
             case List<?> list -> {
                 var element = new ColumnType(((ValueType.ListOf) type).element());
                 var values = new ArrayList<Object>(list.size());
-                list.forEach(each -> values.add(element.value(element.stored(each))));
+                for (Object each : list) {
+                    values.add(isJsonList() ? element.stored(each) : element.visible(each));
+                }
                 yield List.copyOf(values);
             }
             default -> typed;
@@ -119,7 +121,7 @@ public record ColumnType(ValueType type) {
         return switch (type) {
             case ValueType.ListOf(ValueType element) -> {
                 var each = new ColumnType(element);
-                yield ((List<?>) stored).stream().map(each::typedElement).toList();
+                yield ((List<?>) stored).stream().map(isJsonList() ? each::typed : each::typedElement).toList();
             }
             case ValueType.VectorOf _ -> vector((VectorValue) stored);
             case ValueType.Scalar scalar ->
@@ -142,7 +144,13 @@ public record ColumnType(ValueType type) {
         };
     }
 
-    /** Lists have their elements in the form that queries see. */
+    /** Such a list keeps the texts of its elements, because what queries see of JSON is rounded. */
+    private boolean isJsonList() {
+        return type instanceof ValueType.ListOf(ValueType element)
+                && element == ValueType.Scalar.JSON;
+    }
+
+    /** Other lists have their elements in the form that queries see. */
     private Object typedElement(Object visible) {
         return switch (visible) {
             case ZonedDateTime time -> time.toInstant();
@@ -174,7 +182,9 @@ public record ColumnType(ValueType type) {
     /** The value that queries see. */
     Object value(Object stored) {
         if (!(type instanceof ValueType.Scalar scalar)) {
-            return stored;
+            return isJsonList()
+                    ? ((List<?>) stored).stream().map(new ColumnType(ValueType.Scalar.JSON)::value).toList()
+                    : stored;
         }
         return switch (scalar) {
             case BOOL -> ((Long) stored) != 0;

@@ -108,6 +108,26 @@ public record GraphTables(Schema schema, List<NodeTable> nodes, List<EdgeTable> 
     }
 
     @Override
+    public long growth() {
+        long growth = 0;
+        for (NodeTable table : nodes) {
+            growth += growth(table.columns());
+        }
+        for (EdgeTable table : edges) {
+            growth += growth(table.columns());
+        }
+        return growth;
+    }
+
+    private static long growth(List<Column> columns) {
+        long growth = 0;
+        for (Column column : columns) {
+            growth += column.growth();
+        }
+        return growth;
+    }
+
+    @Override
     public int builtIndexes() {
         int built = 0;
         for (NodeTable table : nodes) {

@@ -1,5 +1,6 @@
 package dev.hedgerow.columns.table;
 
+import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.Footprint;
 import java.nio.ByteBuffer;
@@ -297,7 +298,7 @@ record NeighbourLists(int nodes, int[] lists, int first, @Nullable DenseNode @Nu
                 }
 
                 @Override
-                public NeighbourLists read(ByteBuffer bytes) {
+                public NeighbourLists read(ByteBuffer bytes, ChunkFile file) {
                     IntBuffer in = bytes.asIntBuffer();
                     int nodes = in.get();
                     int first = in.get();

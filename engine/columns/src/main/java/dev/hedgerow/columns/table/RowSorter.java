@@ -1,5 +1,8 @@
 package dev.hedgerow.columns.table;
 
+import java.util.Objects;
+import java.nio.charset.StandardCharsets;
+import dev.hedgerow.columns.chunk.ObjectChunk;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
 import dev.hedgerow.columns.chunk.CodeChunk;
@@ -23,6 +26,9 @@ final class RowSorter {
 
     /** Bytes of a string in a key. The last byte of the key says how many the string had left. */
     private static final int PREFIX = 7;
+
+    /** Each further key would read a long string again. */
+    private static final int RADIX_BYTES_MAX = 256;
 
     private final Column column;
     private final Form form;
@@ -52,7 +58,9 @@ final class RowSorter {
 
     /** About the memory that sorting needs while it runs. */
     static long bytes(Column column) {
-        return (column.sortedAs() == Form.OBJECT ? 128L : 24L) * size(column);
+        return column.sortedAs() == Form.OBJECT
+                ? 64L * size(column) + column.loadedBytes()
+                : 24L * size(column);
     }
 
     private static int size(Column column) {
@@ -108,7 +116,25 @@ final class RowSorter {
         }
     }
 
+    /** Holds only the two values that it compares, since they are long. */
+    private void sortByComparison(Run run) {
+        Integer[] sorted = Arrays.stream(rows, run.from(), run.to()).boxed().toArray(Integer[]::new);
+        Arrays.sort(
+                sorted,
+                (left, right) -> {
+                    account.checkpoint();
+                    return ValueRange.order(column.get(left), column.get(right));
+                });
+        for (int i = 0; i < sorted.length; i++) {
+            rows[run.from() + i] = sorted[i];
+        }
+    }
+
     private void sort(Run run, Deque<Run> ties) {
+        if (run.offset() > RADIX_BYTES_MAX) {
+            sortByComparison(run);
+            return;
+        }
         long differing = 0;
         for (int i = run.from(); i < run.to(); i++) {
             step();
@@ -141,6 +167,14 @@ final class RowSorter {
             case TextChunk texts -> key(texts.utf8(), texts.from(place) + offset, texts.to(place));
             case CodeChunk codes -> {
                 byte[] utf8 = codes.dictionary().utf8(codes.code(place));
+                yield key(utf8, offset, utf8.length);
+            }
+            case ObjectChunk texts -> {
+                String text = (String) Objects.requireNonNull(texts.get(place));
+                // a character has at least one byte, and the cut can split the last one
+                byte[] utf8 =
+                        text.substring(0, Math.min(text.length(), offset + PREFIX + 2))
+                                .getBytes(StandardCharsets.UTF_8);
                 yield key(utf8, offset, utf8.length);
             }
             case DoubleChunk floats -> {

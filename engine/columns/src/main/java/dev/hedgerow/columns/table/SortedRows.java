@@ -161,7 +161,7 @@ public final class SortedRows {
             account.checkpoint();
             for (int row = first; row < Math.min(all, first + Chunk.ROWS); row++) {
                 if ((row >= common && !column.isSparse())
-                        || !Objects.equals(column.stored(row), other.stored(row))) {
+                        || !column.chunk(row).hasValueOf(other.chunk(row), row & Chunk.MASK)) {
                     changed.add(row);
                 }
             }
@@ -173,7 +173,7 @@ public final class SortedRows {
     }
 
     private static boolean isListed(Column column, int row) {
-        return !column.isSparse() || column.stored(row) != null;
+        return !column.isSparse() || column.chunk(row).has(row & Chunk.MASK);
     }
 
     private static IntPredicate isBefore(Column column, int row) {

@@ -40,6 +40,19 @@ public interface Tables {
     /** The number of indexes that queries have built. When it grows, so does the memory. */
     int builtIndexes();
 
+    /**
+     * The sum of {@link Column#growth}. Its difference between two versions costs much less than
+     * their {@link #bytes}.
+     */
+    long growth();
+
+    /** Approximate bytes that the tables would need without files. It reads no file. */
+    default long loadedBytes() {
+        var loaded = new Footprint.Loaded();
+        measure(loaded);
+        return loaded.bytes();
+    }
+
     /** Approximate bytes in memory, including those that other versions share. */
     default long bytes() {
         var sum = new Footprint.Sum();

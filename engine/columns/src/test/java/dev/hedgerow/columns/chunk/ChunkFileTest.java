@@ -32,8 +32,6 @@ final class ChunkFileTest {
         file.writeDirectory(new byte[] {1});
 
         assertThat(ChunkFile.create(file.path(), cache)).isEmpty();
-        assertThat(ChunkFile.open(file.path(), cache).takesMoreChunks()).isFalse();
-        assertThat(file.takesMoreChunks()).isTrue();
         assertThat(file.readDirectory()).isEqualTo(ByteBuffer.wrap(new byte[] {1}));
     }
 }

@@ -1,5 +1,8 @@
 package dev.hedgerow.cypher.execution;
 
+import java.util.List;
+import dev.hedgerow.cypher.value.Container;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.value.Reservation;
@@ -22,16 +25,26 @@ public record CompiledExpression(Evaluator evaluator, BitSet reads, String text)
      */
     public void compute(Slot slot, Batch batch, Execution execution, Reservation memory) {
         @Nullable Object[] column = batch.values(slot.index());
+        long bytes = 0;
         for (int row = 0; row < batch.size(); row++) {
             Object value = evaluator.value(execution, batch, row);
             column[row] = value;
             // the values of a batch can be large, although each of them fits
             if (isLarge(value)) {
-                long size = ValueSizes.of(value);
+                long size = size(value);
                 memory.reserve(size);
+                bytes += size;
                 execution.budget().step(size >>> 6);
             }
         }
+        execution.observe(batch.size(), bytes);
+    }
+
+    /** A stored list is measured in full, because its first elements say nothing about the rest. */
+    private static long size(@Nullable Object value) {
+        return value instanceof List<?> list && !(list instanceof Container) && !ValueSizes.isPacked(list)
+                ? HeapSize.of(list)
+                : ValueSizes.of(value);
     }
 
     private static boolean isLarge(@Nullable Object value) {
@@ -41,6 +54,7 @@ public record CompiledExpression(Evaluator evaluator, BitSet reads, String text)
         return !(value instanceof Number)
                 && (value instanceof Collection<?>
                         || value instanceof Map<?, ?>
-                        || value instanceof PathValue);
+                        || value instanceof HeapSize
+ || value instanceof PathValue);
     }
 }

@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 public final class Execution {
     private static final int FIRST_ROWS = 64;
 
+    /** Batches get fewer rows when their values have more bytes than this. */
+    private static final int BATCH_BYTES = 4 << 20;
+
+    private static final int ROWS_MIN = 4;
+
     private final GraphData graph;
     private final Map<String, @Nullable Object> parameters;
     private final CallContext context;
@@ -32,6 +37,7 @@ public final class Execution {
     private final PlanLayout layout;
     private final List<Runnable> stops = new ArrayList<>();
     private final List<Runnable> deferred = new ArrayList<>();
+    private int rowsMax = Batch.CAPACITY;
     private boolean hasIndexOrder = true;
     private @Nullable Batch constants;
     private @Nullable Profile profile;
@@ -141,9 +147,18 @@ public final class Execution {
         return batch(FIRST_ROWS);
     }
 
-    /** The batch for the next rows of an operator: the last one, or a larger one if it was full. */
+    /** The batch for the next rows of an operator: the last one, a larger one if it was full, or a smaller one after {@link #observe}. */
     public Batch next(Batch last) {
-        return last.wasFull() && last.capacity() < Batch.CAPACITY ? batch(Batch.CAPACITY) : last;
+        boolean grows = last.wasFull() && last.capacity() < rowsMax;
+        return grows || last.capacity() > rowsMax ? batch(rowsMax) : last;
+    }
+
+    /** Lets the batches of all operators shrink if the values of some rows were large. */
+    void observe(int rows, long bytes) {
+        if (bytes > BATCH_BYTES) {
+            int fitting = Integer.highestOneBit((int) ((long) rows * BATCH_BYTES / bytes));
+            rowsMax = Math.clamp(fitting, ROWS_MIN, rowsMax);
+        }
     }
 
     /** An empty batch for a few rows of this query. */

@@ -74,7 +74,7 @@ public final class Engine {
                 new Graphs(
                         store,
                         machine,
-                        LoadRequest.Limits.in(uploads),
+                        LoadRequest.Limits.in(uploads).within(Runtime.getRuntime().maxMemory()),
                         new CypherExpressions(machine));
         queries = new Queries(store, graphs, operations, settings, machine);
         parts = new GraphParts(store);

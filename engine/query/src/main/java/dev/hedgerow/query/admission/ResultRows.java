@@ -41,7 +41,7 @@ public final class ResultRows implements RowSink {
             return all;
         }
         long size = ValueSizes.of(values);
-        // the entities of a query that writes can still change, or are deleted
+        // the entities of a query that writes can still change, so they count in settle()
         if (!all && limits.maxBytes() < Long.MAX_VALUE && rows.size() < limits.maxRows()) {
             values.forEach(this::addReferenced);
         }
@@ -53,6 +53,19 @@ public final class ResultRows implements RowSink {
         bytes += size;
         rows.add(values);
         return true;
+    }
+
+    /** Cuts the result of a query that writes by the final properties of its entities. */
+    public void settle() {
+        long own = 0;
+        for (int i = 0; i < rows.size() && limits.maxBytes() < Long.MAX_VALUE; i++) {
+            own += ValueSizes.of(rows.get(i));
+            rows.get(i).forEach(this::addReferenced);
+            if (own > limits.maxBytes() - referenced) {
+                rows.subList(i, rows.size()).clear();
+                truncated = true;
+            }
+        }
     }
 
     private void addReferenced(@Nullable Object value) {

@@ -1,5 +1,10 @@
 package dev.hedgerow.core.rest;
 
+import java.util.AbstractList;
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Iterator;
+import java.util.function.IntFunction;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.DurationValue;
@@ -108,28 +113,59 @@ public final class CellViews {
             case PointValue point ->
                     Stream.<Object>concat(Stream.of(point.srid()), point.coordinates().stream())
                             .toList();
-            case VectorValue vector -> {
-                var elements = new ArrayList<@Nullable Object>(vector.dimensions());
-                for (int i = 0; i < vector.dimensions(); i++) {
-                    elements.add(vector.get(i));
-                }
-                yield elements;
-            }
+            case VectorValue vector -> computed(vector.dimensions(), vector::get);
             case Double number when !Double.isFinite(number) -> number.toString();
             case List<?> list -> cells(list);
-            case Map<?, ?> map -> {
-                var view = new LinkedHashMap<String, @Nullable Object>();
-                map.forEach((key, value) -> view.put(String.valueOf(key), cell(value)));
-                yield view;
-            }
+            case Map<?, ?> map -> members(map);
             default -> Values.toJson(cell, form.safe());
         };
     }
 
     private List<@Nullable Object> cells(List<?> list) {
-        var cells = new ArrayList<@Nullable Object>(list.size());
-        list.forEach(each -> cells.add(cell(each)));
-        return cells;
+        return computed(list.size(), index -> cell(list.get(index)));
+    }
+
+    /**
+     * A list whose elements exist only while they are written. One row can refer to more nodes than
+     * fit into the heap, and a boxed float is five times as large as a packed one.
+     */
+    private static List<@Nullable Object> computed(int size, IntFunction<@Nullable Object> element) {
+        return new AbstractList<@Nullable Object>() {
+            @Override
+            public @Nullable Object get(int index) {
+                return element.apply(index);
+            }
+
+            @Override
+            public int size() {
+                return size;
+            }
+        };
+    }
+
+    /** The same for a map. */
+    private Map<String, @Nullable Object> members(Map<?, ?> map) {
+        return new AbstractMap<String, @Nullable Object>() {
+            @Override
+            public Set<Entry<String, @Nullable Object>> entrySet() {
+                return new AbstractSet<>() {
+                    @Override
+                    public Iterator<Entry<String, @Nullable Object>> iterator() {
+                        return map.entrySet().stream().map(CellViews.this::member).iterator();
+                    }
+
+                    @Override
+                    public int size() {
+                        return map.size();
+                    }
+                };
+            }
+        };
+    }
+
+    private Map.Entry<String, @Nullable Object> member(Map.Entry<?, ?> entry) {
+        return new AbstractMap.SimpleImmutableEntry<String, @Nullable Object>(
+                String.valueOf(entry.getKey()), cell(entry.getValue()));
     }
 
     QueryResult.NodeCell node(NodeValue node) {

@@ -1,5 +1,8 @@
 package dev.hedgerow.core.rest;
 
+import java.util.function.Function;
+import dev.hedgerow.query.QueryAnswer;
+import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.core.Call;
@@ -63,9 +66,18 @@ public final class QueryReplies {
             return stream(call, rows.get(), form, begun);
         }
         CypherUseCases.QueryResponse response = cypher.query(principal, graph, request);
-        return streamed
-                ? lines(response, form, milliseconds(begun))
-                : Reply.ok(QueryViews.result(response, form, milliseconds(begun)));
+        double millis = milliseconds(begun);
+        Function<CypherUseCases.QueryResponse, Reply> reply =
+                each -> streamed ? lines(each, form, millis) : Reply.ok(QueryViews.result(each, form, millis));
+        QueryAnswer answer = response.answer();
+        if (answer.committed().isEmpty() || answer.rows().isEmpty()) {
+            return reply.apply(response);
+        }
+        var brief =
+                new CypherUseCases.QueryResponse(
+                        response.graph(), response.at(), answer.withoutRows(), response.behind());
+        long held = streamed ? answer.rows().stream().mapToLong(ValueSizes::of).sum() : 0;
+        return new Reply.Committed(reply.apply(response), held, reply.apply(brief));
     }
 
     /** The form of the values that the request asks for. */

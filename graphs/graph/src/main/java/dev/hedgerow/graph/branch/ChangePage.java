@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangePage {
     /** A page with a limit ends early, after about this many bytes of values. */
-    private static final long BYTES_MAX = 8 << 20;
+    private static final long BYTES_MAX = Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64);
 
     private final Selection selection;
     private final Optional<Key> after;
@@ -74,7 +74,7 @@ public final class ChangePage {
         Change added = change.get();
         if (selection.equals(Selection.ALL)) {
             added = Schema.isSystem(added.key().type()) ? added : withoutBefore(added);
-            ResourceAccount.current().reserve(Sizes.inHeap(added));
+            ResourceAccount.current().reserve(added.heapBytes());
             kept.put(position, added);
             return;
         }

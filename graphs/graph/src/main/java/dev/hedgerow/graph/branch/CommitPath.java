@@ -1,5 +1,8 @@
 package dev.hedgerow.graph.branch;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
+import java.util.function.Predicate;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Lineage;
@@ -144,10 +147,11 @@ public final class CommitPath {
         return complete ? Optional.of(new Commit.Distance(commits[0], rows[0])) : Optional.empty();
     }
 
-    /** See {@code GraphView.changesFrom}. */
-    public Optional<List<Change>> changes() {
+    /** See {@code GraphView.eachChangeFrom}. */
+    public boolean eachChange(Predicate<Change> visitor) {
         RowMapper mapper = context.rows(to.schemaVersion());
-        Map<Ref, Change> changes = new LinkedHashMap<>();
+        Set<Ref> nodes = new LinkedHashSet<>();
+        Set<Ref> later = new LinkedHashSet<>();
         boolean complete =
                 walk((reader, space, entry) ->
                         CommitCodec.changed(
@@ -155,20 +159,34 @@ public final class CommitPath {
                                 space,
                                 entry,
                                 key -> {
-                                    if (mapper.schema().find(key.ref().type()).isPresent()) {
-                                        changes.computeIfAbsent(
-                                                key.ref(),
-                                                ref ->
-                                                        change(
-                                                                mapper,
-                                                                ref,
-                                                                view.layers()
-                                                                        .get(each ->
-                                                                                each.row(ref))));
+                                    Ref ref = key.ref();
+                                    if (mapper.schema().find(ref.type()).isPresent()) {
+                                        (ref instanceof Ref.NodeRef ? nodes : later).add(ref);
                                     }
                                     return true;
                                 }));
-        return complete ? Optional.of(List.copyOf(changes.values())) : Optional.empty();
+        if (!complete) {
+            return false;
+        }
+        for (Ref ref : nodes) {
+            Optional<Entry> row = row(ref);
+            if (row.isEmpty()) {
+                later.add(ref);
+            } else if (!visitor.test(change(mapper, ref, row))) {
+                return false;
+            }
+        }
+        for (Ref ref : later) {
+            Optional<Entry> row = ref instanceof Ref.NodeRef ? Optional.empty() : row(ref);
+            if (!visitor.test(change(mapper, ref, row))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Optional<Entry> row(Ref ref) {
+        return view.layers().get(space -> space.row(ref));
     }
 
     private static Change change(RowMapper mapper, Ref ref, Optional<Entry> row) {

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class Sizes {
     private static final int SMALL = 10;
     private static final int COPIES = 2;
-    private static final int CHANGE_OBJECTS = 400;
 
     private Sizes() {}
 
@@ -36,11 +35,6 @@ public final class Sizes {
                     of(edge.before().map(Edge::values).orElse(null))
                             + of(edge.after().map(Edge::values).orElse(null));
         };
-    }
-
-    /** The same with the objects that hold the values. */
-    public static long inHeap(Change change) {
-        return CHANGE_OBJECTS + of(change);
     }
 
     /**

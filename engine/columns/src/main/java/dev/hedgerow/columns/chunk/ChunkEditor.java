@@ -1,0 +1,92 @@
+package dev.hedgerow.columns.chunk;
+
+import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
+import dev.hedgerow.kernel.HeapSize;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the chunks of a column, by copy-on-write.
+ *
+ * @param form of the column's values; null if each chunk chooses its own
+ */
+public record ChunkEditor(@Nullable Form form, Dictionary dictionary) {
+    /** Changes get no codes from a dictionary of this size, because it never leaves the memory. */
+    private static final int CODES_MAX = 512;
+
+    /** A chunk in a file is copied into memory when its patch reaches this share of its size. */
+    private static final int PATCH_SHARE = 4;
+
+    private static final int PATCH_ENTRY_BYTES = 56;
+
+    /**
+     * Sets some values of one chunk.
+     *
+     * @param changes in the form of storage, sorted by the row in the column
+     * @return by how many bytes the chunks in memory have grown
+     */
+    public long set(
+            Paged.Editor<Chunk> chunks, int number, Map<Integer, @Nullable Object> changes) {
+        Object old = chunks.entry(number);
+        Object next = old instanceof CachedChunk<?> cached ? patched(cached, changes) : null;
+        if (next == null) {
+            next = changed(Objects.requireNonNull(chunks.get(number)), changes);
+        }
+        chunks.put(number, next);
+        return residentBytes(next) - residentBytes(Objects.requireNonNull(old));
+    }
+
+    private static long residentBytes(Object entry) {
+        return entry instanceof CachedChunk<?> cached
+                ? cached.residentBytes()
+                : ((Chunk) entry).bytes();
+    }
+
+    /** Null if the patch would be too large. */
+    @SuppressWarnings("unchecked")
+    private @Nullable PatchedChunk patched(
+            CachedChunk<?> old, Map<Integer, @Nullable Object> changes) {
+        StoredChunk<Chunk> base =
+                old instanceof PatchedChunk patched ? patched.base() : (StoredChunk<Chunk>) old;
+        var all = new TreeMap<Integer, @Nullable Object>();
+        if (old instanceof PatchedChunk patched) {
+            all.putAll(patched.changes());
+        }
+        all.putAll(changes);
+        long bytes = 0;
+        for (Object value : all.values()) {
+            bytes += PATCH_ENTRY_BYTES + HeapSize.of(value);
+        }
+        return bytes < base.bytes() / PATCH_SHARE ? new PatchedChunk(base, all, bytes, this) : null;
+    }
+
+    Chunk changed(Chunk old, Map<Integer, @Nullable Object> changes) {
+        if (old instanceof ObjectChunk objects && old.rows() > 0) {
+            return objects.with(changes);
+        }
+        boolean coded =
+                (old.rows() == 0 || old instanceof CodeChunk) && dictionary.size() < CODES_MAX;
+        var builder =
+                new ChunkBuilder(
+                        form == null ? form(old, changes.values()) : form, dictionary, coded);
+        for (Map.Entry<Integer, @Nullable Object> change : changes.entrySet()) {
+            builder.copy(old, change.getKey() & Chunk.MASK);
+            builder.add(change.getValue());
+        }
+        builder.copy(old, old.rows());
+        return builder.build();
+    }
+
+    private static Form form(Chunk old, Collection<@Nullable Object> values) {
+        Form common = old.rows() == 0 ? null : old.form();
+        for (Object value : values) {
+            if (value != null) {
+                common = common == null || common == Form.of(value) ? Form.of(value) : Form.OBJECT;
+            }
+        }
+        return Objects.requireNonNullElse(common, Form.OBJECT);
+    }
+}
