@@ -1,5 +1,6 @@
 package dev.hedgerow.http;
 
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.core.EventSink;
@@ -40,6 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HttpServerTest {
     private static final Limits LIMITS = limits(Limits.Timeouts.DEFAULT.idle());
+
+    /** A small value whose text has a terabyte. */
+    private static final List<String> HUGE = Collections.nCopies(1 << 30, "a".repeat(1 << 10));
 
     private static Limits limits(Duration idle) {
         var bodies = new Limits.Bodies(1000, 5000, 8, 200, 1 << 20);
@@ -99,6 +103,9 @@ class HttpServerTest {
                     throw HedgerowException.refused(
                             Failure.SCHEMA_INVALID, "No", List.of(new Violation("a:1", "p", "f")));
             case "bug" -> throw new IllegalStateException("an error of the test");
+            case "huge" -> Reply.ok(HUGE);
+            case "written" -> new Reply.Committed(Reply.ok(HUGE), 0, Reply.ok("brief"));
+            case "streamed" -> new Reply.Committed(Reply.lines(_ -> {}), 2 << 20, Reply.ok("brief"));
             case "busy" -> throw HedgerowException.of(Failure.OVERLOADED);
             default -> Reply.ok(Map.of("name", call.parameter("thing")));
         };
@@ -257,6 +264,17 @@ class HttpServerTest {
                         () -> new java.io.ByteArrayInputStream(new byte[2000]));
         assertThat(send(request("/things").POST(chunked)).statusCode()).isEqualTo(413);
         assertThat(send(request("/things?a=" + "a".repeat(8000))).statusCode()).isIn(414, 431);
+    }
+
+    @Test
+    void responseIsRefusedBeforeItsTextFillsTheHeap() throws Exception {
+        assertThat(send(request("/things/huge")).body()).contains("request_too_large");
+    }
+
+    @Test
+    void committedRequestIsNotReportedAsFailedForLackOfMemory() throws Exception {
+        assertThat(send(request("/things/written")).body()).isEqualTo("\"brief\"");
+        assertThat(send(request("/things/streamed")).body()).isEqualTo("\"brief\"");
     }
 
     private static String part(String disposition, String content) {

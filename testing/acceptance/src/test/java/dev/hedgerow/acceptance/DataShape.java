@@ -39,11 +39,11 @@ enum DataShape {
     },
 
     /** As many as a type can have, with texts that are too short to be kept apart. */
-    MANY_PROPERTIES(1_200, 10, numbered(498, "p%d: String?")) {
+    MANY_PROPERTIES(2_400, 10, numbered(498, "p%d: String?")) {
         @Override
         Map<String, Object> properties(int k, SplittableRandom random) {
             var all = new LinkedHashMap<String, Object>();
-            IntStream.range(0, 498).forEach(i -> all.put("p" + i, words(200, random)));
+            IntStream.range(0, 498).forEach(i -> all.put("p" + i, words(24, random)));
             return all;
         }
     },

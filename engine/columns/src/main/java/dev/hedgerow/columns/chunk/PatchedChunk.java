@@ -48,7 +48,7 @@ final class PatchedChunk extends CachedChunk<Chunk> {
 
     @Override
     Chunk read() {
-        return editor.changed(base.get(), changes);
+        return editor.changed(base.read(), changes);
     }
 
     @Override
