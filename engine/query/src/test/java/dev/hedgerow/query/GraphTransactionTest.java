@@ -87,7 +87,7 @@ class GraphTransactionTest {
     private final Graph graph =
             graphs.create(new CreateGraph("default", "g", schema(""), "g.pg", "ann"));
     private final Queries queries = node();
-    private final Queries otherNode = node();
+    final Queries otherNode = node();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
     /** No type has a key, so nothing but a lock prevents a duplicate. */
@@ -154,7 +154,7 @@ class GraphTransactionTest {
         transaction.commit(ANN, Duration.ofSeconds(30));
     }
 
-    private String auto(Queries node, String cypher) {
+    final String auto(Queries node, String cypher) {
         try (var transaction = begin(node, Kind.AUTO_COMMIT, false)) {
             return run(transaction, cypher);
         }
@@ -658,6 +658,23 @@ class GraphTransactionTest {
                                     () -> commit(late)))
                     .allSatisfy(step -> refused(Failure.TRANSACTION_CONFLICT, step));
         }
+    }
+
+    @Test
+    void statementRunsAgainEachTimeThatAnEndOfItsRelationshipIsDeleted() {
+        auto("UNWIND range(0, 3) AS k CREATE (:Item {k: k})");
+        beforeCommit.set(() -> {
+            auto(otherNode, "MATCH (i:Item {k: 1}) DELETE i");
+            beforeCommit.set(() -> auto(otherNode, "MATCH (i:Item {k: 2}) DELETE i"));
+        });
+
+        assertThat(
+                        auto(
+                                """
+                                MATCH (a:Item {k: 0}), (b:Item) WHERE b.k > 0
+                                WITH a, b ORDER BY b.k LIMIT 1 CREATE (a)-[:LINK]->(b) RETURN b.k
+                                """))
+                .isEqualTo("[[3]]");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.hedgerow.query;
 
+import dev.hedgerow.kernel.Failure;
 import org.junit.jupiter.api.Test;
 
 /** The same transactions on an open graph, where {@code MERGE} derives ids. */
@@ -12,6 +13,16 @@ final class OpenGraphTransactionTest extends GraphTransactionTest {
         node User { mail: Any? @unique }
         """
                 .formatted(rule.isEmpty() ? "" : "n: Any? " + rule);
+    }
+
+    @Test
+    void derivedIdThatAnotherCommitHasTakenIsAConflictAndNoViolation() {
+        try (var transaction = serializable()) {
+            run(transaction, "MERGE (i:Item {k: 1}) SET i.x = 1");
+            auto(otherNode, "MERGE (i:Item {k: 1}) SET i.k = 2");
+
+            QueryFixture.refused(Failure.TRANSACTION_CONFLICT, () -> commit(transaction));
+        }
     }
 
     @Test

@@ -52,6 +52,7 @@ final class DataShapesTest {
                     "MATCH (d:Doc) WITH properties(d) AS p RETURN count(DISTINCT p)",
                     "MATCH (d:Doc) RETURN d.k ORDER BY d.text DESC LIMIT 3",
                     "MATCH (d:Doc) WHERE d.text > 1 OR d.text = 'none' RETURN count(d)",
+                    "MATCH (d:Doc) UNWIND [d.text, d.numbers] AS value RETURN count(value)",
                     "MATCH (d:Doc {k: 0})-[r]->(o) RETURN o.k, collect(r) LIMIT 5",
                     "MATCH (d:Doc {k: 0}) SET d.k = 0 WITH d UNWIND range(1, 3000) AS i RETURN d",
                     "MATCH (d:Doc) WHERE d.k % 2 = 1 SET d.text = d.text + ' more'");
@@ -129,7 +130,7 @@ final class DataShapesTest {
         step("CREATE", false, () -> create("main", third, 2 * third));
         var _ = graph().createBranch("agent", "main");
         step("load", false, () -> run("load", name() + "@agent", jsonl(2 * third, 3 * third)));
-        step("diff", false, () -> graph().diff("main", "agent", Optional.of(1_000)));
+        step("diff", true, () -> graph().diff("main", "agent", Optional.of(1_000)));
         step("review", false, () -> review("agent"));
     }
 
@@ -280,7 +281,7 @@ final class DataShapesTest {
 
     private void review(String branch) {
         String id = graph().openReview(branch, "main", "").id();
-        var _ = graph().reviewChanges(id, 1_000);
+        step("changes", true, () -> graph().reviewChanges(id, 1_000));
         run("review", "merge", name(), id);
     }
 

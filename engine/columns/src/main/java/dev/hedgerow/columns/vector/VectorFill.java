@@ -58,15 +58,15 @@ public record VectorFill(GraphTables tables, long generation, Map<Slot, Gaps> ga
 
         /** Their texts in the order of the rows, read lazily. */
         public Stream<String> missingTexts() {
-            return IntStream.range(0, hashes.length)
-                    .filter(chunk -> !Arrays.equals(hashes[chunk], new int[0]))
-                    .mapToObj(chunk ->
-                            rowsOf(chunk, rows)
-                                    .filter(row -> rows.exists(row) && vectors.stored(row) == null)
-                                    .mapToObj(row -> text(texts, row))
-                                    .filter(text -> !text.isEmpty())
-                                    .toList())
-                    .flatMap(List::stream);
+            // an iterator over a flatMap would hold all texts of a chunk
+            return IntStream.range(0, rows.size())
+                    .filter(row -> {
+                        int[] missing = hashes[row >>> Chunk.SHIFT];
+                        return missing == null || missing.length > 0;
+                    })
+                    .filter(row -> rows.exists(row) && vectors.stored(row) == null)
+                    .mapToObj(row -> text(texts, row))
+                    .filter(text -> !text.isEmpty());
         }
     }
 

@@ -1,5 +1,11 @@
 package dev.hedgerow.cypher.execution;
 
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
+import dev.hedgerow.kernel.HeapSize;
+import dev.hedgerow.cypher.PathValue;
+import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ValueVector;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +18,11 @@ public final class Batch {
     /** Most rows of a batch. */
     public static final int CAPACITY = ValueVector.CAPACITY;
 
-    /** A batch of rows from a spill file ends after so many bytes. */
-    public static final int BYTES_MAX = 1 << 20;
+    /** A batch ends after so many bytes of large values. */
+    public static final int BYTES_MAX = 4 << 20;
+
+    /** A batch of shorter texts needs no account. */
+    private static final int SMALL_TEXT = 64;
 
     private static final long[] NO_ENTITIES = {};
     private static final @Nullable Object[] NO_VALUES = {};
@@ -24,6 +33,14 @@ public final class Batch {
     private final LongConsumer memory;
     private int size;
     private boolean isFull;
+
+    /** The slots that have a column of objects. */
+    private int[] valueSlots = {};
+
+    /** The rows that {@link #hasRoom} has seen, and the bytes of their large values. */
+    private int measured;
+
+    private long bytes;
 
     /**
      * An empty batch for a query with that many slots.
@@ -37,8 +54,8 @@ public final class Batch {
         this.capacity = capacity;
         this.memory = memory;
         memory.accept(16L * slots);
-        java.util.Arrays.fill(entities, NO_ENTITIES);
-        java.util.Arrays.fill(values, NO_VALUES);
+        Arrays.fill(entities, NO_ENTITIES);
+        Arrays.fill(values, NO_VALUES);
     }
 
     public int size() {
@@ -53,6 +70,49 @@ public final class Batch {
     /** Most rows. */
     public int capacity() {
         return capacity;
+    }
+
+    /**
+     * Whether a further row fits, after those that an operator has written so far. Nothing else
+     * counts the values that it gathers from many batches of its input, or unwinds.
+     */
+    @SuppressWarnings("ReferenceEquality") // consecutive rows often share one value
+    public boolean hasRoom(int rows) {
+        for (int slot : valueSlots) {
+            @Nullable Object[] column = values[slot];
+            for (int row = measured; row < rows; row++) {
+                Object value = column[row];
+                if ((row == 0 || value != column[row - 1]) && isLarge(value)) {
+                    // the first value is no reason to stop, because all rows may share it
+                    bytes += row == 0 ? 1 : ValueSizes.of(value);
+                }
+            }
+        }
+        measured = rows;
+        return rows < capacity && bytes <= BYTES_MAX;
+    }
+
+    /** Whether the memory of a value has to be counted. */
+    static boolean isLarge(@Nullable Object value) {
+        if (value instanceof String text) {
+            return text.length() > SMALL_TEXT;
+        }
+        return !(value instanceof Number)
+                && (value instanceof Collection<?>
+                        || value instanceof Map<?, ?>
+                        || value instanceof HeapSize
+                        || value instanceof PathValue);
+    }
+
+    /** Prepares it for new rows. The large values of the old ones must not stay behind these. */
+    void reuse() {
+        if (bytes > 0) {
+            for (int slot : valueSlots) {
+                Arrays.fill(values[slot], 0, Math.max(size, measured), null);
+            }
+        }
+        measured = 0;
+        bytes = 0;
     }
 
     /** Whether it has had as many rows as fit, except for one. */
@@ -78,6 +138,8 @@ public final class Batch {
             memory.accept(8L * capacity);
             column = new Object[capacity];
             values[slot] = column;
+            valueSlots = Arrays.copyOf(valueSlots, valueSlots.length + 1);
+            valueSlots[valueSlots.length - 1] = slot;
         }
         return column;
     }

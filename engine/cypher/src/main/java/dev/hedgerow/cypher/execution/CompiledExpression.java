@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param text the expression in short, for plans
  */
 public record CompiledExpression(Evaluator evaluator, BitSet reads, String text) {
-    /** A batch of shorter texts needs no account. */
-    private static final int SMALL_TEXT = 64;
-
     /**
      * Computes the values of a slot for all rows of a batch, and reserves memory for large ones.
      */
@@ -30,7 +27,7 @@ public record CompiledExpression(Evaluator evaluator, BitSet reads, String text)
             Object value = evaluator.value(execution, batch, row);
             column[row] = value;
             // the values of a batch can be large, although each of them fits
-            if (isLarge(value)) {
+            if (Batch.isLarge(value)) {
                 long size = size(value);
                 memory.reserve(size);
                 bytes += size;
@@ -45,16 +42,5 @@ public record CompiledExpression(Evaluator evaluator, BitSet reads, String text)
         return value instanceof List<?> list && !(list instanceof Container) && !ValueSizes.isPacked(list)
                 ? HeapSize.of(list)
                 : ValueSizes.of(value);
-    }
-
-    private static boolean isLarge(@Nullable Object value) {
-        if (value instanceof String text) {
-            return text.length() > SMALL_TEXT;
-        }
-        return !(value instanceof Number)
-                && (value instanceof Collection<?>
-                        || value instanceof Map<?, ?>
-                        || value instanceof HeapSize
- || value instanceof PathValue);
     }
 }

@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class Execution {
     private static final int FIRST_ROWS = 64;
 
-    /** Batches get fewer rows when their values have more bytes than this. */
-    private static final int BATCH_BYTES = 4 << 20;
-
     private static final int ROWS_MIN = 4;
 
     private final GraphData graph;
@@ -149,14 +146,15 @@ public final class Execution {
 
     /** The batch for the next rows of an operator: the last one, a larger one if it was full, or a smaller one after {@link #observe}. */
     public Batch next(Batch last) {
+        last.reuse();
         boolean grows = last.wasFull() && last.capacity() < rowsMax;
         return grows || last.capacity() > rowsMax ? batch(rowsMax) : last;
     }
 
     /** Lets the batches of all operators shrink if the values of some rows were large. */
     void observe(int rows, long bytes) {
-        if (bytes > BATCH_BYTES) {
-            int fitting = Integer.highestOneBit((int) ((long) rows * BATCH_BYTES / bytes));
+        if (bytes > Batch.BYTES_MAX) {
+            int fitting = Integer.highestOneBit((int) ((long) rows * Batch.BYTES_MAX / bytes));
             rowsMax = Math.clamp(fitting, ROWS_MIN, rowsMax);
         }
     }

@@ -48,7 +48,7 @@ public abstract class JoinOperator extends Operator {
             origins = new int[out.capacity()];
         }
         int size = 0;
-        while (size < out.capacity()) {
+        while (out.hasRoom(size)) {
             if (in == null || row >= in.size()) {
                 in = input.next();
                 row = 0;

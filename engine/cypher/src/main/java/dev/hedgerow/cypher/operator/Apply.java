@@ -86,7 +86,7 @@ public record Apply(QueryPlan subquery, boolean optional, boolean returns, List<
         public @Nullable Batch next() {
             int size = 0;
             out = execution.next(out);
-            while (size < out.capacity()) {
+            while (out.hasRoom(size)) {
                 if (!running && !advance()) {
                     break;
                 }

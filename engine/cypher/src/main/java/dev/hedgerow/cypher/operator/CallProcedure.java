@@ -96,7 +96,7 @@ public record CallProcedure(
                 }
                 int size = 0;
                 out = execution.next(out);
-                while (size < out.capacity()) {
+                while (out.hasRoom(size)) {
                     if (in != null && rows.hasNext()) {
                         carried.copy(in, row, out, size);
                         List<@Nullable Object> found = rows.next();

@@ -213,7 +213,7 @@ public record EntityScan(
             out = execution.next(out);
             long[] column = out.entities(entity.index());
             int size = 0;
-            while (size < out.capacity() && (used < read || advance())) {
+            while (out.hasRoom(size) && (used < read || advance())) {
                 int count = Math.min(read - used, out.capacity() - size);
                 System.arraycopy(page, used, column, size, count);
                 carried.repeat(Objects.requireNonNull(in), row, out, size, size + count);

@@ -74,7 +74,7 @@ public record RelationshipEnds(
         public @Nullable Batch next() {
             int size = 0;
             out = execution.next(out);
-            while (size < out.capacity() - 1) {
+            while (size < out.capacity() - 1 && out.hasRoom(size)) {
                 if (in == null || row >= in.size()) {
                     in = input.next();
                     row = 0;

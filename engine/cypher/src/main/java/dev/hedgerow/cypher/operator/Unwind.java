@@ -49,7 +49,7 @@ public record Unwind(CompiledExpression list, Slot element) implements Step {
                 int size = 0;
                 out = execution.next(out);
                 @Nullable Object[] column = out.values(element.index());
-                while (size < out.capacity()) {
+                while (out.hasRoom(size)) {
                     if (in != null && elements.hasNext()) {
                         carried.copy(in, row, out, size);
                         column[size++] = elements.next();

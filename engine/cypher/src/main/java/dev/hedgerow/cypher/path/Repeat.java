@@ -119,7 +119,7 @@ public record Repeat(
             int size = 0;
             out = execution.next(out);
             memory.clear();
-            while (size < out.capacity()) {
+            while (out.hasRoom(size)) {
                 Batch batch = in;
                 if (batch != null && !pending.isEmpty()) {
                     Partial partial = pending.pop();

@@ -88,7 +88,7 @@ public record SelectPaths(QueryPlan matches, Slot limit, Selector selector) impl
         public @Nullable Batch next() {
             int size = 0;
             out = execution.next(out);
-            while (size < out.capacity()) {
+            while (out.hasRoom(size)) {
                 if (in != null && returned < selected.size()) {
                     carried.copy(in, row, out, size);
                     results.copy(selected.batch(returned), RowBuffer.row(returned++), out, size++);

@@ -137,7 +137,7 @@ public record ShortestPaths(
             public @Nullable Batch next() {
                 int size = 0;
                 out = execution.next(out);
-                while (size < out.capacity()) {
+                while (out.hasRoom(size)) {
                     if (in != null && !found.isEmpty()) {
                         carried.copy(in, row, out, size);
                         out.values(relationships.index())[size++] = found.poll();

@@ -112,7 +112,7 @@ public record VariableExpand(
             size = 0;
             out = execution.next(out);
             memory.clear();
-            while (size < out.capacity()) {
+            while (out.hasRoom(size)) {
                 if (walking && in != null) {
                     walk(in);
                 } else if (!advance()) {

@@ -235,13 +235,18 @@ public final class CheckedTransaction implements AutoCloseable {
         dependencies.check();
     }
 
-    /** A driver must not repeat a statement that has committed. */
-    private HedgerowException reported(HedgerowException failure) {
-        return committed().isEmpty() || failure.failure() == Failure.UNAUTHENTICATED
+    /**
+     * The failure for the client. Of all codes, only that of an unknown outcome allows that the
+     * transaction has committed. A driver must still learn that its token has ended.
+     */
+    public HedgerowException reported(HedgerowException failure) {
+        return committed().isEmpty()
+                        || failure.failure() == Failure.UNAUTHENTICATED
+                        || failure.failure() == Failure.OUTCOME_UNKNOWN
                 ? failure
                 : HedgerowException.causedBy(
                         failure,
-                        Failure.WRONG_STATE,
+                        Failure.OUTCOME_UNKNOWN,
                         "The statement is committed, but the rest of its result cannot be read: %s. Do not repeat it."
                                 .formatted(failure.failure().sentence()));
     }

@@ -442,13 +442,22 @@ public final class Workspace implements AutoCloseable {
         return Optional.of(committed);
     }
 
-    /** A writer without locks can have taken a unique value that a {@code MERGE} would now find. */
+    /**
+     * A writer without locks can have caused a violation: it has deleted an end of a relationship,
+     * or taken an id, or a unique value that a {@code MERGE} would now find.
+     */
     private boolean isWorthAnotherAttempt(WriteOutcome outcome) {
-        if (isSerializable || wasRejected || !(outcome instanceof WriteOutcome.Rejected)) {
+        if (!(outcome instanceof WriteOutcome.Rejected)) {
             return false;
         }
+        boolean isFirst = !wasRejected;
         wasRejected = true;
-        return graph.head(branch.name()).isAfter(current().commit());
+        try (GraphView head = graph.view(new ViewAddress.Head(branch.name()))) {
+            return head.commit().isAfter(current().commit())
+                    && ((isFirst && !isSerializable)
+                            || head.findChangedSince(current().commit(), writes::reliesOn)
+                                    .isPresent());
+        }
     }
 
     /**

@@ -150,6 +150,12 @@ final class WriteSet {
                 .map(type -> List.of(type.number(), type.properties(), type.key()));
     }
 
+    /** Whether it has written an entity, or a relationship at it. */
+    boolean reliesOn(EntityKey entity) {
+        return touched.contains(entity)
+                || (entity instanceof EntityKey.NodeKey node && linked.contains(node));
+    }
+
     /** Whether a commit that changed an entity conflicts. The view is one after that commit. */
     boolean conflictsWith(EntityKey changed, GraphView view) {
         return touched.contains(changed)

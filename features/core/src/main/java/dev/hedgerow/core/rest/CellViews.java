@@ -122,17 +122,17 @@ public final class CellViews {
     }
 
     private List<@Nullable Object> cells(List<?> list) {
-        return computed(list.size(), index -> cell(list.get(index)));
+        return CellViews.<@Nullable Object>computed(list.size(), index -> cell(list.get(index)));
     }
 
     /**
      * A list whose elements exist only while they are written. One row can refer to more nodes than
      * fit into the heap, and a boxed float is five times as large as a packed one.
      */
-    private static List<@Nullable Object> computed(int size, IntFunction<@Nullable Object> element) {
-        return new AbstractList<@Nullable Object>() {
+    static <T extends @Nullable Object> List<T> computed(int size, IntFunction<T> element) {
+        return new AbstractList<T>() {
             @Override
-            public @Nullable Object get(int index) {
+            public T get(int index) {
                 return element.apply(index);
             }
 

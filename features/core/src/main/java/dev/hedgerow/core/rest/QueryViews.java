@@ -29,7 +29,7 @@ final class QueryViews {
                 ranking.graph(),
                 at,
                 ranking.version().commit().toString(),
-                ranking.hits().stream().map(hit -> hit(hit, cells)).toList(),
+                CellViews.computed(ranking.hits().size(), i -> hit(ranking.hits().get(i), cells)),
                 ranking.missingVectors(),
                 ranking.warnings());
     }

@@ -135,7 +135,7 @@ final class LocalTransaction implements OpenTransaction {
                 return request;
             }
         } while (!end.passed(clock) && transaction.ended().isEmpty());
-        throw new Expired(transaction.ended().orElseGet(this::timedOut));
+        throw new Expired(transaction.ended().orElseGet(() -> transaction.reported(timedOut())));
     }
 
     @Override
@@ -143,7 +143,7 @@ final class LocalTransaction implements OpenTransaction {
         try {
             return answer(request);
         } catch (HedgerowException e) {
-            throw e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e;
+            throw transaction.reported(e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e);
         }
     }
 

@@ -216,6 +216,21 @@ final class BoltHostileClientsTest {
         }
     }
 
+    /** An overloaded client can be late with its {@code PULL}. */
+    @Test
+    void committedStatementIsNeverReportedAsRolledBack() throws IOException {
+        openPort(LONG, SHORT, LONG);
+        try (BoltSocket late = client()) {
+            late.send(BoltSocket.RUN, "MATCH (a:A) SET a.count = 1 RETURN a", Map.of(), Map.of());
+            assertThat(late.answer()).isEqualTo("SUCCESS");
+            server.awaitGauge("hedgerow.transactions.open", 0);
+
+            late.send(BoltSocket.PULL, Map.of("n", -1L));
+
+            assertThat(late.answer()).isEqualTo("TransactionCommitFailed");
+        }
+    }
+
     @Test
     void driverGetsAReceiveTimeoutAndKeepAliveChunksWhileItWaits() throws IOException {
         port =

@@ -692,7 +692,7 @@ final class BoltTest {
             assertThat(Stream.of(snapshot, unread, partly).map(BoltSocket::answer))
                     .containsOnly(code);
             // it has committed, so it must not be repeated
-            assertThat(written.answer()).isEqualTo("SemanticError");
+            assertThat(written.answer()).isEqualTo("TransactionCommitFailed");
             assertThat(streams)
                     .allSatisfy(each ->
                             assertThat(catchThrowable(() -> each.writing().write(new NoLines())))
