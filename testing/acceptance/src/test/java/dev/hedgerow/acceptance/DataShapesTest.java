@@ -52,7 +52,7 @@ final class DataShapesTest {
                     "MATCH (d:Doc) WITH properties(d) AS p RETURN count(DISTINCT p)",
                     "MATCH (d:Doc) RETURN d.k ORDER BY d.text DESC LIMIT 3",
                     "MATCH (d:Doc) WHERE d.text > 1 OR d.text = 'none' RETURN count(d)",
-                    "MATCH (d:Doc) UNWIND [d.text, d.numbers] AS value RETURN count(value)",
+                    "MATCH (d:Doc) UNWIND [d.text, properties(d)] AS value RETURN count(value)",
                     "MATCH (d:Doc {k: 0})-[r]->(o) RETURN o.k, collect(r) LIMIT 5",
                     "MATCH (d:Doc {k: 0}) SET d.k = 0 WITH d UNWIND range(1, 3000) AS i RETURN d",
                     "MATCH (d:Doc) WHERE d.k % 2 = 1 SET d.text = d.text + ' more'");
