@@ -32,3 +32,13 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: '{job="minutely"}', value: 1}
+  - name: a crash loop is an alert although the node is never down for long
+    interval: 1m
+    input_series:
+      - {series: 'up{job="hedgerow-loop"}', values: 0 0 1 0 0 1 0 0 1 0 0 1 0 0 1}
+      - {series: 'up{job="hedgerow-restart"}', values: 1x10 0 1x5}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="HedgerowNodeMostlyDown", job="hedgerow-loop"}', value: 1}

@@ -7,6 +7,16 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "Prometheus cannot reach the node. Start it, or replace it."}
+      - alert: HedgerowNodeMostlyDown
+        expr: avg_over_time(up{job=~".*hedgerow.*"}[10m]) < 0.5
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "The node was down for most of the last ten minutes. Its output says why it ends."}
+      - alert: HedgerowWritesRefused
+        expr: hedgerow_writes_refused > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "The node cannot commit. /readyz says why."}
       - alert: HedgerowNoLeader
         expr: max by (job) (hedgerow_cluster_lease) == 0
         for: 1m

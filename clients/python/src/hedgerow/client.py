@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -29,6 +30,9 @@ from .operation import Operation, await_written, operation_of
 from .sources import Sources
 
 _Client = TypeVar("_Client", bound="Client")
+
+
+_NOT_CSV = re.compile(r"\.(jsonl|ndjson|json|parquet|pq|graphml)(\.gz|\.zst)?$", re.IGNORECASE)
 
 
 def _files_in(given: Path) -> list[Path]:
@@ -177,19 +181,21 @@ class Client:
                     write_records(table, data, file)
                     yield f"{table}.jsonl", file
 
-        return self._import(name, contents(), message or "Import frames", progress)
+        return self._import(name, contents(), message or "Import frames", progress, {})
 
     def import_files(
         self,
         name: str,
         *files: str | os.PathLike[str],
+        separator: str | None = None,
         message: str | None = None,
         progress: bool | None = None,
     ) -> Import:
-        """Makes a graph of files or directories, as ``hedgerow import`` does.
+        """Makes a graph of files, directories or ZIP archives, as ``hedgerow import`` does.
 
         Tables are treated as by :meth:`import_frames`. Files that describe a graph, such as GML,
-        an edge list or a Cypher script, become a new open graph.
+        an edge list or a Cypher script, become a new open graph. ``separator`` is that of the
+        fields in CSV files; by default, their first line shows it.
         """
         paths = [each for file in files for each in _files_in(Path(file))]
         if not paths or len({each.name for each in paths}) < len(paths):
@@ -197,15 +203,30 @@ class Client:
                 "An import needs files, each with a name of its own", code="invalid_request"
             )
 
+        dialects = {
+            each.name: {"separator": separator}
+            for each in paths
+            if separator is not None and not _NOT_CSV.search(each.name)
+        }
+        if separator is not None and not dialects:
+            raise InvalidRequestError(
+                "A separator is for CSV files, and there is none", code="invalid_request"
+            )
+
         def contents() -> Iterator[tuple[str, IO[bytes]]]:
             for each in paths:
                 with each.open("rb") as file:
                     yield each.name, file
 
-        return self._import(name, contents(), message or "Import files", progress)
+        return self._import(name, contents(), message or "Import files", progress, dialects)
 
     def _import(
-        self, name: str, files: Iterator[tuple[str, IO[bytes]]], message: str, progress: bool | None
+        self,
+        name: str,
+        files: Iterator[tuple[str, IO[bytes]]],
+        message: str,
+        progress: bool | None,
+        dialects: Mapping[str, Mapping[str, str]],
     ) -> Import:
         try:
             self.graph(name).info()
@@ -218,7 +239,7 @@ class Client:
             for file, content in files:
                 part = path("files", file).removeprefix("/v1")
                 self._transport.json(Call("PUT", address + part, choices, content=content))
-            call = Call("POST", address + "/proposal", choices, body=choices)
+            call = Call("POST", address + "/proposal", choices, body={**choices, "files": dialects})
             proposal = await_written(call, self._transport, f"read {name}", progress)
             body = {"graph": name, "create": not exists, "message": message}
             call = Call("POST", address + "/load", choices, body=body, key=new_key())

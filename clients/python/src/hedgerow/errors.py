@@ -86,7 +86,7 @@ class InvalidDataError(HedgerowError):
     """The schema or some rows are not valid, or a limit would be exceeded."""
 
     def __str__(self) -> str:
-        if len(self.violations) < 2:
+        if len(self.violations) < 2 and all(v.problem in self.message for v in self.violations):
             return super().__str__()
         head = self.message.split(f": {self.violations[0].place}")[0]
         lines = [plain(head), *(f"  {each}" for each in self.violations[:20])]

@@ -715,6 +715,7 @@ class Cell:
     memory_bytes: int
     maintained_until: datetime | None = None
     replacement_blocked: str | None = None
+    write_failure: str | None = None
     token: str | None = field(default=None, repr=False)
 
 

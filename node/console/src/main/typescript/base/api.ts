@@ -231,6 +231,8 @@ export interface Cell {
     maintainedUntil?: string;
     /** The rule that keeps its silent instance from being replaced */
     replacementBlocked?: string;
+    /** Why it could not commit at its last heartbeat; it then gets no new graphs */
+    writeFailure?: string;
     lastOperation?: Operation;
     /** For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it. */
     token?: string;
@@ -838,6 +840,8 @@ export interface FileChoice {
     columns?: Record<string, ColumnChoice>;
     /** Of a CSV file, such as `windows-1252`; UTF-8 by default */
     encoding?: string;
+    /** Of the fields of a CSV file: one character, or `tab`; by default, the first line shows it */
+    separator?: string;
     /** Whether the first line of a CSV file names its columns; by default, the values show it */
     header?: boolean;
     /** Whether 01/02/2026 is in February; by default, other values must show it */
@@ -1061,7 +1065,7 @@ export interface HealthCheck {
 export interface ImportChoices {
     /** A graph that gets the rows */
     graph?: string;
-    /** Decisions by the name of the file */
+    /** Decisions by the name of the file. Those for a ZIP archive say how its files are written */
     files?: Record<string, FileChoice>;
     /** Which of several rows with the same key counts */
     repeated?: "FIRST" | "LAST";
@@ -1818,7 +1822,7 @@ export interface PutTier {
 /** A request to post events to a URL. */
 export interface PutWebhook {
     url: string;
-    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "review.opened" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
+    events: ("operation.failed" | "source.failed" | "instance.replaced" | "cell.silent" | "cell.recovered" | "cell.unwritable" | "cell.unstable" | "replacement.blocked" | "backup.overdue" | "disk.low" | "fleet.differs" | "graph.stale" | "review.opened" | "review.returned" | "review.trimmed" | "review.merged" | "review.closed" | "branch.committed")[];
     /** Default: all graphs; `branch.committed` needs one */
     graph?: string;
     /** For `branch.committed`; default: `main` */

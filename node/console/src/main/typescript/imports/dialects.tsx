@@ -1,7 +1,7 @@
 /** How each file is written. It is there without a proposal too, because a wrong encoding prevents one. */
 import type { FileChoice } from "../base/api";
 
-type Setting = "encoding" | "header" | "dayFirst" | "skipBadRows";
+type Setting = "encoding" | "separator" | "header" | "dayFirst" | "skipBadRows";
 
 /** The first option of each is the default. */
 const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string, (string | boolean)?][] }[] = [
@@ -14,6 +14,19 @@ const SETTINGS: { name: Setting; label: string; onlyCsv?: true; options: [string
             ...["windows-1250", "windows-1251", "windows-1252", "GB18030", "Shift_JIS"].map(
                 (each): [string, string] => [each, each],
             ),
+        ],
+    },
+    {
+        name: "separator",
+        label: "Separator",
+        onlyCsv: true,
+        options: [
+            ["Detect the separator"],
+            ["Comma", ","],
+            ["Semicolon", ";"],
+            ["Tab", "tab"],
+            ["Vertical bar", "|"],
+            ["Space", " "],
         ],
     },
     {

@@ -11,11 +11,12 @@ import { DataTable } from "./table";
 /** No event announces a heartbeat. */
 const REFRESH_MS = 2000;
 
-const State = ({ of: { state, silent, maintainedUntil, replacementBlocked } }: { of: Cell }) => (
-    <Chip tone={silent ? "bad" : state === "ready" ? "good" : "warn"}>
+const State = ({ of: { state, silent, maintainedUntil, replacementBlocked, writeFailure } }: { of: Cell }) => (
+    <Chip tone={silent || writeFailure ? "bad" : state === "ready" ? "good" : "warn"}>
         {[
             state,
             silent && "silent",
+            writeFailure && "cannot commit",
             maintainedUntil && "in maintenance",
             replacementBlocked && `replacement blocked: ${replacementBlocked}`,
         ]

@@ -80,6 +80,10 @@ public final class GraphImport implements AutoCloseable {
 
     @Override
     public void close() {
-        var _ = transport.call(ImportEndpoints.END_IMPORT, new OfImport(id, Optional.empty()));
+        try {
+            var _ = transport.call(ImportEndpoints.END_IMPORT, new OfImport(id, Optional.empty()));
+        } catch (ClientException _) {
+            // the graph can be committed already, and the node deletes idle imports by itself
+        }
     }
 }

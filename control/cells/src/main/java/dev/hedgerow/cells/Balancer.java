@@ -107,7 +107,10 @@ public final class Balancer {
     public static List<Transfer> rebalance(List<CellStatus> cells) {
         var plan = new LinkedHashMap<List<Cell>, Long>();
         cells.stream()
-                .filter(each -> each.cell().state() == Cell.State.READY && !each.isSilent())
+                .filter(each ->
+                        each.cell().state() == Cell.State.READY
+                                && !each.isSilent()
+                                && each.report().writeFailure().isEmpty())
                 .map(Bin::new)
                 .collect(
                         Collectors.groupingBy(

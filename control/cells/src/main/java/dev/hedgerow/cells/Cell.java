@@ -1,6 +1,7 @@
 package dev.hedgerow.cells;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One store of a fleet: a node on a volume, or a Raft cluster.
@@ -47,8 +48,20 @@ public record Cell(int number, String name, String tier, State state) {
      * @param members that are not lost, the leader first
      * @param authority certificates in PEM that its ports chain to; empty for public ones, or
      *     without TLS
+     * @param started when the process of the reporting member started, in epoch milliseconds
+     * @param writeFailure why that member cannot commit now
      */
-    public record Report(List<Member> members, String authority, Load load) {
+    public record Report(
+            List<Member> members,
+            String authority,
+            Load load,
+            Optional<Long> started,
+            Optional<String> writeFailure) {
         static final Report NONE = new Report(List.of(), "", new Load(0, 0, 0, 0));
+
+        /** Of a cell that can commit. */
+        public Report(List<Member> members, String authority, Load load) {
+            this(members, authority, load, Optional.empty(), Optional.empty());
+        }
     }
 }

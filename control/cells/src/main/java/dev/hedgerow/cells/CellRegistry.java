@@ -174,7 +174,9 @@ public final class CellRegistry {
         if (!before.members().equals(report.members())
                 || !before.authority().equals(report.authority())) {
             tx.add(VERSION, 1);
-        } else if (!isDistributed(tx.snapshot()) && isSimilar(before.load(), report.load())) {
+        } else if (!isDistributed(tx.snapshot())
+                && before.writeFailure().equals(report.writeFailure())
+                && isSimilar(before.load(), report.load())) {
             // an idle node that runs alone writes nothing
             return;
         }

@@ -53,6 +53,6 @@ public record CellStatus(
                 ? Optional.of(
                         "%,d MiB of its disk are free, and it needs %,d: free or grow the disk"
                                 .formatted(free >> 20, (RESERVE_BYTES + bytes) >> 20))
-                : Optional.empty();
+                : report.writeFailure().map("it cannot commit (%s)"::formatted);
     }
 }

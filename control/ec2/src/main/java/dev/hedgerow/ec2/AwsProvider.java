@@ -265,7 +265,8 @@ final class AwsProvider implements Provider {
                                     .tags(
                                             tag(FLEET, fleet),
                                             tag(ID, id),
-                                            tag(NEW, wantsEmptyVolume))));
+                                            tag(NEW, wantsEmptyVolume),
+                                            tag(LEASE, 0))));
         } catch (IOException e) {
             throw HedgerowException.causedBy(
                     e,

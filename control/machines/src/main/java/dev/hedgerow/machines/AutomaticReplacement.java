@@ -8,6 +8,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
+import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.store.Reader;
@@ -29,6 +30,9 @@ public final class AutomaticReplacement {
     private static final Duration WINDOW = Duration.ofHours(1);
     private static final int FLEET_MAX = 3;
     private static final int WITNESSES_MAX = 3;
+
+    /** How long a replacement keeps others waiting. Its spare can take much longer, or hang. */
+    private static final Duration TURN = Duration.ofMinutes(2);
 
     private final Machines machines;
     private final ReplaceInstance replace;
@@ -124,8 +128,11 @@ public final class AutomaticReplacement {
             return Optional.empty();
         }
         Instant heard = cell.heard().orElseThrow();
+        // a spare that hangs before it has served needs no witnesses: its stop interrupts nothing
+        boolean hasServed = Inventory.isServedBy(cell, holder);
         if (known.machines().stream()
-                .anyMatch(each -> each.id().equals(holder) && !each.isStopped())) {
+                .filter(each -> each.id().equals(holder) && !each.isStopped())
+                .anyMatch(each -> hasServed || !Inventory.hangs(each, known.time()))) {
             if (listened.compareTo(after) < 0
                     || heard.plus(after).isAfter(context.store().time())) {
                 return Optional.empty();
@@ -179,37 +186,46 @@ public final class AutomaticReplacement {
     }
 
     private Optional<Blocked> limit(Reader reader, Cell cell) {
-        Instant since = context.store().time().minus(WINDOW);
-        List<Integer> recent =
+        Instant now = context.store().time();
+        List<Operation> all =
                 operations
                         .history(
                                 reader,
                                 ReplaceInstance.ALL,
                                 Page.Request.first(Page.Request.LIMIT_MAX))
-                        .items()
-                        .stream()
-                        .filter(each -> each.created().isAfter(since))
-                        .filter(each ->
-                                each.fault()
-                                        .filter(fault ->
-                                                fault.code() == Failure.PRECONDITION_FAILED)
-                                        .isEmpty())
-                        .flatMap(each -> Operations.request(each, replace).stream())
-                        .filter(each -> each.silentSince().isPresent())
-                        .map(ReplaceInstance.Request::cell)
-                        .toList();
-        if (recent.contains(cell.number())) {
+                        .items();
+        int ofFleet = 0;
+        boolean isUsed = false;
+        for (Operation each : all) {
+            Optional<ReplaceInstance.Request> automatic =
+                    Operations.request(each, replace)
+                            .filter(request ->
+                                    request.silentSince().isPresent()
+                                            && each.created().plus(WINDOW).isAfter(now));
+            // the cell came back, or the spare failed by itself: the volume is not at fault
+            boolean isExcused =
+                    each.fault()
+                            .filter(fault -> fault.code() == Failure.PRECONDITION_FAILED)
+                            .isPresent();
+            if (automatic.isPresent()) {
+                isUsed |= !isExcused && automatic.get().cell() == cell.number();
+                ofFleet += !isExcused || ReplaceInstance.hasAttached(each) ? 1 : 0;
+            }
+        }
+        if (isUsed) {
             return blocked(
                     Rule.CELL_LIMIT,
                     "The cell has had its automatic replacement of this hour, so its volume may be damaged: read its log, then run 'hedgerow fleet instance replace'");
         }
-        if (recent.size() >= FLEET_MAX) {
+        if (ofFleet >= FLEET_MAX) {
             return blocked(
                     Rule.FLEET_LIMIT,
                     "The fleet has had its %d automatic replacements of this hour: run 'hedgerow fleet instance replace'"
                             .formatted(FLEET_MAX));
         }
-        return operations.inFlight(reader, ReplaceInstance.ALL)
+        return all.stream()
+                        .anyMatch(each ->
+                                !each.state().ended() && each.created().plus(TURN).isAfter(now))
                 ? blocked(Rule.ONE_AT_A_TIME, "Another replacement runs; this one follows it")
                 : Optional.empty();
     }

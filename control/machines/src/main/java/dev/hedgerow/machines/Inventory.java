@@ -6,6 +6,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,8 @@ public record Inventory(
         List<Disk.Snapshot> snapshots,
         List<CellStatus> cells,
         Instant time) {
+    private static final Duration HANG = Duration.ofMinutes(1);
+
     public List<Disk> disksOf(InstanceId machine) {
         return disks.stream().filter(each -> each.isOn(machine)).toList();
     }
@@ -80,8 +83,16 @@ public record Inventory(
         return problems;
     }
 
+    /**
+     * Whether a machine that was to start on a volume has long ceased to renew its lease. This
+     * means nothing once it has served the volume.
+     */
+    static boolean hangs(Machine machine, Instant now) {
+        return machine.lease().isBefore(now.minus(HANG));
+    }
+
     static String silent(InstanceId machine) {
-        return "No process waits for a volume on the instance %s: start 'hedgerow up --on-volume' there"
+        return "No process waits for a volume on the instance %s: it has ended or hangs. Start 'hedgerow up --on-volume' there"
                 .formatted(machine);
     }
 

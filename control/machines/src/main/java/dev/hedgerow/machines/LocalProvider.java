@@ -9,12 +9,14 @@ import dev.hedgerow.kernel.PrivateFolders;
 import dev.hedgerow.kernel.VolumeId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +35,14 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * <pre>
  * lock                            held during each change and each probe of another lock
- * machines/in_…/lock, state.json
+ * machines/in_…/lock, state.json, lease
  * volumes/vo_…/data/, state.json
  * snapshots/vo_…/NAME/            a backup of the store
  * </pre>
  */
 final class LocalProvider implements Provider {
     private static final String STATE = "state.json";
+    private static final String LEASE = "lease";
     private static final long START_TOLERANCE_MILLIS = 2_000;
 
     /**
@@ -148,7 +151,22 @@ final class LocalProvider implements Provider {
                                 each.zone(),
                                 !runs(id),
                                 each.wantsEmptyVolume(),
-                                Instant.MAX));
+                                lease(id)));
+    }
+
+    private Instant lease(InstanceId id) {
+        try {
+            return Instant.parse(Files.readString(folder(id).resolve(LEASE)));
+        } catch (IOException | DateTimeParseException _) {
+            return Instant.EPOCH;
+        }
+    }
+
+    /** Takes no lock, because a process that is paused would keep it. */
+    @Override
+    public void renew(InstanceId id, Instant lease) {
+        DurableFiles.write(
+                folder(id).resolve(LEASE), lease.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override
@@ -188,6 +206,7 @@ final class LocalProvider implements Provider {
                     });
             registered = Optional.of(id);
             OWN.computeIfAbsent(id, _ -> FolderLock.take(folder(id)));
+            DurableFiles.delete(folder(id).resolve(LEASE));
             return write(
                     folder(id),
                     new Registration(

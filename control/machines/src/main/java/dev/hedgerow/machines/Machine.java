@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param isStopped whether the provider confirms that it does not run
  * @param wantsEmptyVolume whether it has the token of a new cell; otherwise it is a spare while it
  *     has no volume
- * @param lease until when its process is taken to wait for a volume
+ * @param lease until when its process is taken to wait for a volume, or to start on one
  */
 public record Machine(
         InstanceId id,

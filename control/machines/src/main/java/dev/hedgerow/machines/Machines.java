@@ -21,6 +21,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,29 +93,28 @@ public final class Machines {
             return new Poll(provider, environment.clock(), steps);
         }
 
-        void requireRunning(InstanceId machine) {
-            if (provider.machines().stream()
-                    .noneMatch(each -> each.id().equals(machine) && !each.isStopped())) {
-                throw HedgerowException.of(
-                        Failure.WRONG_STATE,
-                        "The instance %s has stopped; its output says why. Start it again, or use another one"
-                                .formatted(machine));
-            }
+        private Machine requireRunning(InstanceId machine, Failure otherwise) {
+            return provider.machines().stream()
+                    .filter(each -> each.id().equals(machine) && !each.isStopped())
+                    .findFirst()
+                    .orElseThrow(() ->
+                            HedgerowException.of(
+                                    otherwise,
+                                    "The instance %s has stopped; its output says why. Start it again, or use another one"
+                                            .formatted(machine)));
         }
 
+        /** Fails with PRECONDITION_FAILED, which says that the volume is not at fault. */
         void requireFree(InstanceId machine, VolumeId volume) {
-            requireRunning(machine);
+            Machine found = requireRunning(machine, Failure.PRECONDITION_FAILED);
             List<Disk> own = provider.disksOf(machine);
             Instant now = environment.clock().instant();
-            if (own.isEmpty()
-                    && provider.machines().stream()
-                            .anyMatch(each ->
-                                    each.id().equals(machine) && each.lease().isBefore(now))) {
-                throw HedgerowException.of(Failure.WRONG_STATE, Inventory.silent(machine));
+            if (own.isEmpty() && found.lease().isBefore(now)) {
+                throw HedgerowException.of(Failure.PRECONDITION_FAILED, Inventory.silent(machine));
             }
             if (own.stream().anyMatch(other -> !other.id().equals(volume))) {
                 throw HedgerowException.of(
-                        Failure.WRONG_STATE,
+                        Failure.PRECONDITION_FAILED,
                         "The instance %s has another volume now: use another instance"
                                 .formatted(machine));
             }
@@ -136,11 +136,18 @@ public final class Machines {
                     "%s has the volume %s, but does not serve it; see its output"
                             .formatted(machine, volume),
                     () -> {
-                        requireRunning(machine);
+                        Machine found = requireRunning(machine, Failure.WRONG_STATE);
                         Optional<CellStatus> cell =
                                 read(cells.registry()::statuses).stream()
                                         .filter(each -> Inventory.isServedBy(each, machine))
                                         .findFirst();
+                        if (cell.isEmpty()
+                                && Inventory.hangs(found, environment.clock().instant())) {
+                            throw HedgerowException.of(
+                                    Failure.PRECONDITION_FAILED,
+                                    "The instance %s has the volume %s, but its process has ended or hangs: start it again, or replace it"
+                                            .formatted(machine, volume));
+                        }
                         var _ = cells.link().refresh();
                         return cell.map(each ->
                                         cells.link()
@@ -276,7 +283,8 @@ public final class Machines {
                                 each.zone().equals(disk.zone())
                                         && !each.id().equals(wanted.instance())
                                         && wanted.with().map(each.id()::equals).orElse(true))
-                        .findFirst()
+                        // one that has just begun to hang has the oldest lease
+                        .max(Comparator.comparing(Machine::lease))
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,

@@ -77,14 +77,15 @@ public interface Provider {
     }
 
     /**
-     * Makes this process a machine, until it ends or registers with another id.
+     * Makes this process a machine, until it ends or registers with another id. It has no lease
+     * yet, so it is no spare.
      *
      * @param zone empty for the provider's choice
      */
     void register(InstanceId id, Optional<String> zone, boolean wantsEmptyVolume);
 
-    /** Extends the lease of a waiting machine. A provider that sees processes end needs none. */
-    default void renew(InstanceId id, Instant lease) {}
+    /** Extends the lease of this machine, which shows that its process does not hang. */
+    void renew(InstanceId id, Instant lease);
 
     /** How long a machine gets to stop by itself. Other changes may take ten times as long. */
     Duration grace();

@@ -7,6 +7,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
+import dev.hedgerow.operations.Operation;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Priority;
 import dev.hedgerow.operations.RetryPolicy;
@@ -147,6 +148,11 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                                     String.join(". ", report.problems())));
         }
         steps.output(report);
+    }
+
+    /** Whether an automatic one has recorded its first three steps, so that it has used a spare. */
+    static boolean hasAttached(Operation operation) {
+        return operation.journal().steps() >= 3;
     }
 
     private void requireSilent(Reader reader, Request request, long heard) {

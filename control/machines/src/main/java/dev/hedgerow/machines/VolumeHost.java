@@ -25,6 +25,10 @@ public final class VolumeHost {
 
     private static final Duration RENEWAL = Duration.ofSeconds(10);
     private static final Duration LEASE = RENEWAL.multipliedBy(3);
+
+    /** Longer than a replacement and its retries wait for the node. */
+    private static final Duration START_MAX = Duration.ofHours(1);
+
     private final Provider provider;
     private final Path folder;
     private final Environment environment;
@@ -64,6 +68,35 @@ public final class VolumeHost {
             provider.register(chosen, zone, false);
         }
         id = chosen;
+        // only now is it a spare, so nobody chooses a retired id
+        renew();
+    }
+
+    private void renew() {
+        try {
+            provider.renew(id, environment.clock().instant().plus(LEASE));
+        } catch (HedgerowException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The lease of this instance was not renewed: {0}",
+                    e.getMessage());
+        }
+    }
+
+    /** Renews the lease in the background, so that a slow start is not taken for a hanging one. */
+    public void renewWhileStarting() {
+        Clock clock = environment.clock();
+        Deadline end = clock.deadline(START_MAX);
+        var _ =
+                environment
+                        .threads()
+                        .startDedicated(
+                                "instance-lease",
+                                () -> {
+                                    for (; !end.passed(clock); clock.sleep(RENEWAL)) {
+                                        renew();
+                                    }
+                                });
     }
 
     public InstanceId id() {
@@ -95,7 +128,7 @@ public final class VolumeHost {
      */
     public Mount await() {
         Clock clock = environment.clock();
-        Deadline renewal = clock.deadline(Duration.ZERO);
+        Deadline renewal = clock.deadline(RENEWAL);
         while (true) {
             try {
                 List<Disk> disks = provider.disksOf(id);
@@ -107,7 +140,7 @@ public final class VolumeHost {
                     return mount.get();
                 }
                 if (renewal.passed(clock)) {
-                    provider.renew(id, clock.instant().plus(LEASE));
+                    renew();
                     renewal = clock.deadline(RENEWAL);
                 }
             } catch (HedgerowException e) {

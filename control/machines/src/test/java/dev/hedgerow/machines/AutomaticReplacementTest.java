@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.cells.CellRegistry;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.machines.AutomaticReplacement.Rule;
 import dev.hedgerow.operations.Operation;
@@ -13,6 +14,7 @@ import dev.hedgerow.operations.OperationsRunner;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.operations.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -194,5 +196,58 @@ class AutomaticReplacementTest {
         round(LONG);
 
         assertThat(started()).hasSize(1);
+    }
+
+    private InstanceId chosenSpare() {
+        return cloud.machines().stream()
+                .map(Machine::id)
+                .filter(id ->
+                        cloud.disksOf(id).isEmpty()
+                                && started().getFirst().targets().toString().contains(id.value()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void spareThatFailsBeforeItGetsTheVolumeUsesNoTurn() {
+        cloud.stop(cloud.instance(1), true);
+        cloud.pass(SILENT, 2, 3, 4);
+        for (int failed = 1; failed <= 4; failed++) {
+            assertThat(round(LONG)).isEmpty();
+            assertThat(started()).hasSize(failed);
+            if (failed % 2 == 0) {
+                cloud.renew(chosenSpare(), Instant.EPOCH);
+            } else {
+                cloud.stop(chosenSpare(), true);
+            }
+            assertThat(end().state()).isEqualTo(State.FAILED);
+        }
+    }
+
+    @Test
+    void spareThatHangsOnTheVolumeIsReplacedWithinTheLimitOfTheFleet() {
+        cloud.sparesHang = true;
+        cloud.stop(cloud.instance(1), true);
+        cloud.pass(SILENT, 2, 3, 4);
+        for (int replaced = 1; replaced <= 3; replaced++) {
+            assertThat(round(SILENT)).isEmpty();
+            assertThat(end().fault().orElseThrow().toString()).contains("hangs");
+            assertThat(stopped()).isEqualTo(replaced);
+        }
+
+        assertThat(round(SILENT)).containsExactly(Rule.FLEET_LIMIT);
+    }
+
+    @Test
+    void slowReplacementKeepsOthersWaitingOnlyForItsTurn() {
+        cloud.stop(cloud.instance(1), true);
+        cloud.stop(cloud.instance(2), true);
+        cloud.pass(SILENT, 3, 4);
+        assertThat(round(LONG)).containsExactly(Rule.ONE_AT_A_TIME);
+
+        cloud.pass(LONG, 3, 4);
+
+        assertThat(round(LONG)).isEmpty();
+        assertThat(started()).hasSize(2);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,5 +94,35 @@ class LocalProviderTest {
     void providerAwsNamesTheAbsentModule() {
         assertThatThrownBy(() -> Provider.of("aws:fleet"))
                 .hasMessageContaining("needs the module 'ec2'");
+    }
+
+    @Test
+    void machineIsNoSpareUntilItsIdIsFinal() {
+        VolumeHost first = host(false);
+        first.markUsed();
+        Supplier<List<String>> spares =
+                () -> {
+                    var all =
+                            new Inventory(
+                                    "",
+                                    provider().machines(),
+                                    List.of(),
+                                    List.of(),
+                                    List.of(),
+                                    environment.clock().instant());
+                    return all.machines().stream()
+                            .filter(each -> all.state(each).equals("spare"))
+                            .map(each -> each.id().value())
+                            .toList();
+                };
+        assertThat(spares.get()).containsExactly(first.id().value());
+
+        provider().register(first.id(), Optional.empty(), false);
+        assertThat(spares.get()).isEmpty();
+
+        InstanceId returned = host(false).id();
+        assertThat(spares.get())
+                .containsExactly(returned.value())
+                .doesNotContain(first.id().value());
     }
 }

@@ -50,6 +50,8 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
 
     final Operations operations;
 
+    volatile boolean sparesHang;
+
     TestCloud(int cells, int spares) {
         for (int number = 0; number <= cells; number++) {
             Store store =
@@ -158,6 +160,11 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
     }
 
     @Override
+    public void renew(InstanceId id, Instant lease) {
+        machines.put(id, new Machine(id, "", "zone", false, false, lease));
+    }
+
+    @Override
     public Duration grace() {
         return Duration.ofSeconds(1);
     }
@@ -168,10 +175,14 @@ final class TestCloud implements AutoCloseable, CellNetwork, Provider, Machines.
         return true;
     }
 
-    /** Every volume is damaged: it ends the machine that gets it. */
+    /** Every volume is damaged: it ends the machine that gets it, unless that hangs first. */
     @Override
     public boolean attach(VolumeId id, InstanceId machine, long epoch) {
         disks.put(id, new Disk(id, "", "zone", 1, epoch, Optional.of(machine)));
+        if (sparesHang) {
+            renew(machine, Instant.EPOCH);
+            return true;
+        }
         return stop(machine, true);
     }
 

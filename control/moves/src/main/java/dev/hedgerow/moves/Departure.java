@@ -17,6 +17,9 @@ final class Departure {
     /** A pass of this size is short enough for the seal. */
     private static final long CAUGHT_UP_BYTES = 256 << 10;
 
+    private static final Duration SKEW_MAX = Duration.ofSeconds(10);
+    private static final Duration ROUND_TRIP_MAX = Duration.ofSeconds(5);
+    private static final int READINGS_MAX = 5;
     private static final int PASSES_MAX = 8;
     private static final int STAGES_MAX = 5;
 
@@ -43,12 +46,12 @@ final class Departure {
     /** Returns the monotonic time at which writes began to pause. */
     long run() {
         context.reached(Moves.Step.STARTED);
+        checkClocks();
         while (!context.call(
                         row,
                         Message.Type.BEGIN,
                         context.cell(),
                         Tuple.ofAll(row.graphs()),
-                        store.time().toEpochMilli(),
                         store.transact(this::manifest),
                         diskBytes())
                 .bool(0)) {
@@ -85,6 +88,34 @@ final class Departure {
         throw HedgerowException.of(
                 Failure.TRANSACTION_CONFLICT,
                 "The settings of the graph kept changing during its move; try again");
+    }
+
+    /**
+     * The destination reads its clock between the request and the answer (Cristian, "Probabilistic
+     * Clock Synchronization", 1989). Only a time outside of that interval proves a difference, and
+     * only a short interval excludes one.
+     */
+    private void checkClocks() {
+        for (int reading = 0; reading < READINGS_MAX; reading++) {
+            long asked = store.time().toEpochMilli();
+            long other = context.call(row, Message.Type.TIME).number(0);
+            long answered = store.time().toEpochMilli();
+            Duration skew = Duration.ofMillis(Math.max(asked - other, other - answered));
+            if (skew.compareTo(SKEW_MAX) > 0) {
+                throw HedgerowException.of(
+                        Failure.PRECONDITION_FAILED,
+                        "The clock of cell %d differs from the source's by %d s, and %d s are allowed: correct the wrong one"
+                                .formatted(row.peer(), skew.toSeconds(), SKEW_MAX.toSeconds()));
+            }
+            report();
+            if (answered - asked <= ROUND_TRIP_MAX.toMillis()) {
+                return;
+            }
+        }
+        throw HedgerowException.of(
+                Failure.UNAVAILABLE,
+                "Cell %d answers too slowly to compare its clock with the source's; try again"
+                        .formatted(row.peer()));
     }
 
     private long diskBytes() {

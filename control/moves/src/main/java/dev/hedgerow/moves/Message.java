@@ -11,6 +11,7 @@ record Message(Type type, String root, long epoch, Tuple body) {
         START,
         STATUS,
         ABORT,
+        TIME,
         BEGIN,
         PAGE,
         STAGE,

@@ -147,6 +147,7 @@ public final class Moves {
                                             epoch,
                                             Failure.CANCELLED,
                                             "The move was cancelled"));
+            case TIME -> answer = Tuple.of(context.store().time().toEpochMilli());
             case BEGIN -> answer = Tuple.of(receiver.begin(message));
             case PAGE -> receiver.page(message);
             case STAGE -> receiver.stage(message);

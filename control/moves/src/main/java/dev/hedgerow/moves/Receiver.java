@@ -13,7 +13,6 @@ import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -29,7 +28,6 @@ import java.util.stream.IntStream;
 
 /** The destination of moves. */
 final class Receiver {
-    private static final Duration SKEW_MAX = Duration.ofSeconds(10);
 
     /** How long one message works on the removal of an earlier copy. */
     private static final Duration CLEAR_MAX = Duration.ofSeconds(2);
@@ -50,14 +48,11 @@ final class Receiver {
         store = context.store();
     }
 
-    /**
-     * The body is {@code (source, graphs, its time, manifest, bytes)}. Returns whether pages can
-     * follow.
-     */
+    /** The body is {@code (source, graphs, manifest, bytes)}. Returns whether pages can follow. */
     boolean begin(Message message) {
         Tuple body = message.body();
         List<String> graphs = Message.strings(body.tuple(1));
-        check(Instant.ofEpochMilli(body.number(2)), body.number(4));
+        checkRoom(body.number(3));
         Custody row = store.transact(tx -> claim(tx, message, graphs));
         if (row.state() != State.CLEARING) {
             return true;
@@ -118,14 +113,7 @@ final class Receiver {
         }
     }
 
-    private void check(Instant sourceTime, long bytes) {
-        Duration skew = Duration.between(sourceTime, store.time()).abs();
-        if (skew.compareTo(SKEW_MAX) > 0) {
-            throw HedgerowException.of(
-                    Failure.PRECONDITION_FAILED,
-                    "The clock of cell %d differs from the source's by %d s, and %d s are allowed: correct the wrong one"
-                            .formatted(context.cell(), skew.toSeconds(), SKEW_MAX.toSeconds()));
-        }
+    private void checkRoom(long bytes) {
         if (!store.hasRoom() || context.settings().freeBytes().getAsLong() < 2 * bytes) {
             throw HedgerowException.of(
                     Failure.DISK_FULL,
@@ -148,7 +136,7 @@ final class Receiver {
                     Failure.ALREADY_EXISTS,
                     "Cell %d has the graph %s already".formatted(context.cell(), message.root()));
         }
-        var _ = accepted(tx, graphs, message.body().tuple(3));
+        var _ = accepted(tx, graphs, message.body().tuple(2));
         all.forEach(graph -> takeOver(tx, graph, message));
         all.forEach(graph -> context.transfers().hide(tx, context.cargo().extent(graph)));
         MoveContext.eraseStaged(tx, message.root());

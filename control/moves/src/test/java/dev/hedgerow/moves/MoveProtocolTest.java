@@ -10,8 +10,10 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Tuple;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -321,6 +323,41 @@ final class MoveProtocolTest {
             cell.commit(tx -> cell.moves.disown(tx, List.of(GRAPH), 6, 0, _ -> {}));
             assertThat(cell.owns(GRAPH)).isFalse();
             assertFails(Failure.MOVED, () -> cell.write(GRAPH, "lost"));
+        });
+    }
+
+    @Test
+    void slowMessageIsNoWrongClock() {
+        TwoCells.play(cells -> {
+            var seen = EnumSet.noneOf(Message.Type.class);
+            cells.network =
+                    (cell, message) -> {
+                        Message.Type type = Message.decode(message).type();
+                        if ((type == Message.Type.TIME || type == Message.Type.BEGIN)
+                                && seen.add(type)) {
+                            cells.stall(Duration.ofSeconds(11));
+                        }
+                        return cells.deliver(cell, message);
+                    };
+
+            assertThat(cells.move()).isEqualTo(COMPLETED);
+        });
+    }
+
+    @Test
+    void wrongClockIsFoundAlsoBehindASlowMessage() {
+        TwoCells.play(cells -> {
+            var isFirst = new AtomicBoolean(true);
+            cells.destination.clockAhead = Duration.ofSeconds(-15);
+            cells.network =
+                    (cell, message) -> {
+                        if (isFirst.getAndSet(false)) {
+                            cells.stall(Duration.ofSeconds(15));
+                        }
+                        return cells.deliver(cell, message);
+                    };
+
+            assertStays(cells, Failure.PRECONDITION_FAILED);
         });
     }
 }

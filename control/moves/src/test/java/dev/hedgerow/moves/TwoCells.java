@@ -9,6 +9,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.simulationruntime.SimulatedNode;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
+import dev.hedgerow.store.ForwardingStore;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -19,6 +20,7 @@ import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.Transfers;
 import dev.hedgerow.store.Tuple;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -102,6 +104,11 @@ final class TwoCells {
         machine.environment().clock().sleep(Duration.ofDays(1));
     }
 
+    /** Delays the calling thread. */
+    void stall(Duration time) {
+        machine.environment().clock().sleep(time);
+    }
+
     /** Lets simulated time pass. Both cells settle their moves every ten seconds of it. */
     void pass(Duration time) {
         for (long second = 0; second < time.toSeconds(); second += 10) {
@@ -141,6 +148,7 @@ final class TwoCells {
         Store store;
         Moves moves;
         long freeBytes = Long.MAX_VALUE;
+        Duration clockAhead = Duration.ZERO;
         boolean isBusy;
         boolean isBackedUp = true;
         boolean rejectsGraphs;
@@ -153,7 +161,13 @@ final class TwoCells {
         }
 
         private void boot() {
-            store = Stores.open(disk.attach(), machine.environment());
+            store =
+                    new ForwardingStore(Stores.open(disk.attach(), machine.environment())) {
+                        @Override
+                        public Instant time() {
+                            return super.time().plus(clockAhead);
+                        }
+                    };
             var settings =
                     new Moves.Settings(
                             Duration.ofMinutes(1),

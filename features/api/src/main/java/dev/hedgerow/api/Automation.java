@@ -81,6 +81,8 @@ public final class Automation {
                                 "instance.replaced",
                                 "cell.silent",
                                 "cell.recovered",
+                                "cell.unwritable",
+                                "cell.unstable",
                                 "replacement.blocked",
                                 "backup.overdue",
                                 "disk.low",

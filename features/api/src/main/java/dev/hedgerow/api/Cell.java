@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param memoryBytes of the graphs that are loaded for queries
  * @param maintainedUntil until then, its instance is not replaced automatically
  * @param replacementBlocked the rule that keeps its silent instance from being replaced
+ * @param writeFailure why it could not commit at its last heartbeat; it then gets no new graphs
  * @param token for {@code hedgerow up --cell-token}, valid once within an hour. Only the first
  *     response to the creation contains it.
  */
@@ -34,6 +35,7 @@ public record Cell(
         Optional<Instant> heartbeatAt,
         Optional<Instant> maintainedUntil,
         Optional<String> replacementBlocked,
+        Optional<String> writeFailure,
         Optional<Operation> lastOperation,
         Optional<String> token) {
     /** A node of a cell. */

@@ -35,7 +35,8 @@ public final class Import {
      * A request for a proposal.
      *
      * @param graph a graph that gets the rows
-     * @param files decisions by the name of the file
+     * @param files decisions by the name of the file. Those for a ZIP archive say how its files are
+     *     written
      * @param repeated which of several rows with the same key counts
      * @param missing what happens to a reference without a node: it is created with its key, or the
      *     relationship is left out
@@ -53,6 +54,8 @@ public final class Import {
      * @param node whether the rows are nodes, also if each only connects two others
      * @param key the columns that identify a row
      * @param encoding of a CSV file, such as {@code windows-1252}; UTF-8 by default
+     * @param separator of the fields of a CSV file: one character, or {@code tab}; by default, the
+     *     first line shows it
      * @param header whether the first line of a CSV file names its columns; by default, the values
      *     show it
      * @param dayFirst whether 01/02/2026 is in February; by default, other values must show it
@@ -64,6 +67,7 @@ public final class Import {
             Optional<List<String>> key,
             Optional<Map<String, ColumnChoice>> columns,
             Optional<String> encoding,
+            Optional<String> separator,
             Optional<Boolean> header,
             Optional<Boolean> dayFirst,
             Optional<Boolean> skipBadRows) {}

@@ -29,7 +29,7 @@ public interface ImportEndpoints {
      *
      * @param id an id that the caller chooses: letters, digits and hyphens
      * @param file its name. For a table, the ending says the format: csv, jsonl, ndjson, json or
-     *     parquet, also with .gz or .zst
+     *     parquet, also with .gz or .zst. A .zip archive stands for its files
      * @param graph in a fleet, every request of an import into an existing graph names it, so that
      *     the files go to its cell
      */

@@ -8,7 +8,10 @@ public interface NodeEndpoints {
             Endpoint.get("/v1/version", NoParameters.class, NodeStatus.Version.class)
                     .withoutToken();
 
-    /** Succeeds while the process is running. */
+    /**
+     * Fails only if the node needs a restart: after an I/O error of its log, or if its requests
+     * make no progress.
+     */
     Endpoint<NoParameters, NodeStatus.Health> HEALTH =
             Endpoint.get("/healthz", NoParameters.class, NodeStatus.Health.class).withoutToken();
 

@@ -5,6 +5,7 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.CellStatus;
 import dev.hedgerow.cells.HealthConditions;
 import dev.hedgerow.cells.Membership;
+import dev.hedgerow.cells.Outages;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.EventType;
@@ -13,6 +14,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.machines.AutomaticReplacement;
 import dev.hedgerow.store.Reader;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +48,9 @@ final class FleetHealth {
     private record Streak(long first, long last) {}
 
     private volatile Optional<Streak> streak = Optional.empty();
+
+    /** By the number of the cell. Only the thread of {@link #check} uses them. */
+    private final Map<Integer, Outages> outages = new HashMap<>();
 
     FleetHealth(Core core, Events events) {
         this.core = core;
@@ -98,6 +103,11 @@ final class FleetHealth {
                                 now));
         cells.forEach(this::checkSilence);
         cells.forEach(this::checkDisk);
+        cells.forEach(this::checkWrites);
+        if (listened().compareTo(SETTLED) < 0) {
+            outages.clear();
+        }
+        cells.forEach(this::checkOutages);
         long open = link.topology().isDistributed() ? findings.getAsLong() : 0;
         report(
                 EventType.FLEET_DIFFERS,
@@ -123,6 +133,34 @@ final class FleetHealth {
                                 status.cell().name(),
                                 "heartbeatAt",
                                 status.heard().orElseThrow().toString()));
+    }
+
+    private void checkWrites(CellStatus status) {
+        Optional<String> failure = status.report().writeFailure();
+        report(
+                EventType.CELL_UNWRITABLE,
+                status.cell().number(),
+                when(failure.isPresent()),
+                () -> Map.of("cell", status.cell().name(), "reason", failure.orElse("")));
+    }
+
+    private void checkOutages(CellStatus status) {
+        Outages own = outages.computeIfAbsent(status.cell().number(), _ -> new Outages());
+        own.observe(status);
+        boolean holds = own.areMostOfTheTime();
+        // a new leader knows no outages, which does not mean that they have ended
+        if (holds || (own.count() == 0 && listened().compareTo(Outages.WINDOW) > 0)) {
+            report(
+                    EventType.CELL_UNSTABLE,
+                    status.cell().number(),
+                    when(holds),
+                    () ->
+                            Map.of(
+                                    "cell",
+                                    status.cell().name(),
+                                    "outages",
+                                    Integer.toString(own.count())));
+        }
     }
 
     private void checkDisk(CellStatus status) {

@@ -96,6 +96,7 @@ final class FleetUseCases {
                 read(now -> cells.registry().maintainedUntil(now, status.cell().number()))
                         .map(ResponseFormats::time),
                 read(now -> FleetHealth.blocked(now, status.cell().number())),
+                status.report().writeFailure(),
                 core.operations()
                         .latest(Target.shared("cell", status.cell().name()))
                         .map(OperationViews::withoutSteps),

@@ -5,6 +5,7 @@ import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
@@ -17,6 +18,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +36,9 @@ import java.util.regex.Pattern;
  * <p>{@link #close} ends the running request at its next report of progress.
  */
 final class ImportFolder implements AutoCloseable {
-    private static final int FILES_MAX = 200;
-    private static final int NAME_MAX = 100;
-    private static final long BYTES_MAX = 4L << 30;
+    private static final int FILES_MAX = ZipArchive.FILES_MAX;
+    private static final int NAME_MAX = ZipArchive.NAME_MAX;
+    private static final long BYTES_MAX = ZipArchive.BYTES_MAX;
     private static final int BUFFER = 1 << 16;
 
     private final Path path;
@@ -44,6 +46,10 @@ final class ImportFolder implements AutoCloseable {
     private final BooleanSupplier isValid;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Long> files = new LinkedHashMap<>();
+
+    /** For each file that came in an archive, the name of that. */
+    private final Map<String, String> archives = new HashMap<>();
+
     private Optional<Converted> proposal = Optional.empty();
     private Optional<ImportLoad.Loaded> loaded = Optional.empty();
     private volatile boolean ended;
@@ -102,7 +108,7 @@ final class ImportFolder implements AutoCloseable {
     }
 
     /**
-     * Receives a file, which replaces one with the same name.
+     * Receives a file, which replaces one with the same name. A ZIP archive stands for its files.
      *
      * @return the number of its bytes
      */
@@ -119,20 +125,19 @@ final class ImportFolder implements AutoCloseable {
                             .formatted(NAME_MAX));
         }
         return use(() -> {
-            if (!files.containsKey(name) && files.size() == FILES_MAX) {
-                throw HedgerowException.of(
-                        Failure.LIMIT_EXCEEDED,
-                        "An import has at most %d files: import the others later"
-                                .formatted(FILES_MAX));
-            }
-            files.remove(name);
+            requireRoom(files.containsKey(name) ? 0 : 1);
+            remove(name);
             loaded = Optional.empty();
             long others = files.values().stream().mapToLong(Long::longValue).sum();
             Path file = path.resolve("files").resolve(name);
             try {
                 Files.createDirectories(path.resolve("files"));
                 long bytes = copy(content, file, BYTES_MAX - others);
-                files.put(name, bytes);
+                if (ZipArchive.isArchive(name)) {
+                    unpack(file, BYTES_MAX - others);
+                } else {
+                    files.put(name, bytes);
+                }
                 return bytes;
             } catch (IOException e) {
                 DurableFiles.delete(file);
@@ -142,6 +147,54 @@ final class ImportFolder implements AutoCloseable {
                 throw e;
             }
         });
+    }
+
+    private void requireRoom(int more) {
+        if (files.size() + more > FILES_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "An import has at most %d files: import the others later".formatted(FILES_MAX));
+        }
+    }
+
+    /** Removes a file, or those of an archive. */
+    private void remove(String name) {
+        for (String each : List.copyOf(files.keySet())) {
+            if (each.equals(name) || name.equals(archives.get(each))) {
+                files.remove(each);
+                archives.remove(each);
+                DurableFiles.delete(path.resolve("files").resolve(each));
+            }
+        }
+    }
+
+    private void unpack(Path archive, long room) throws IOException {
+        Path folder = path.resolve("unpacked");
+        try {
+            List<Path> unpacked = ZipArchive.unpack(archive, folder, room, this::checkOpen);
+            requireRoom(unpacked.size());
+            for (Path each : unpacked) {
+                if (Files.exists(archive.resolveSibling(each.getFileName()))) {
+                    throw HedgerowException.of(
+                            Failure.INVALID_REQUEST,
+                            "%s has the file %s, and the import has one with that name: rename one"
+                                    .formatted(archive.getFileName(), each.getFileName()));
+                }
+            }
+            for (Path each : unpacked) {
+                String name = String.valueOf(each.getFileName());
+                files.put(name, Files.size(Files.move(each, archive.resolveSibling(name))));
+                archives.put(name, String.valueOf(archive.getFileName()));
+            }
+        } finally {
+            DurableFiles.delete(folder);
+            DurableFiles.delete(archive);
+        }
+    }
+
+    /** The name of the archive in which a file came. */
+    Optional<String> archiveOf(String file) {
+        return use(() -> Optional.ofNullable(archives.get(file)));
     }
 
     private long copy(InputStream content, Path file, long bytesMax) throws IOException {
@@ -246,6 +299,7 @@ final class ImportFolder implements AutoCloseable {
                 loaded = Optional.of(action.apply(proposal.orElseThrow(ImportFolder::missing)));
                 proposal = Optional.empty();
                 files.clear();
+                archives.clear();
                 DurableFiles.delete(path);
             }
             return loaded.orElseThrow();

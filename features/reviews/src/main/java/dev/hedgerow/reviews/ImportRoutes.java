@@ -30,6 +30,7 @@ import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.TableChoice;
 import dev.hedgerow.imports.Proposal;
+import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -49,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +152,11 @@ final class ImportRoutes {
                                         return file;
                                     });
                 };
+        boolean isCsv =
+                body.files().orElse(Map.of()).values().stream()
+                        .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
         return folder.format()
+                .filter(format -> !(isCsv && format.canBeTable()))
                 .map(format -> proposedGraph(principal, format, body, folder, progress))
                 .orElseGet(() -> proposedTables(principal, body, folder, progress));
     }
@@ -210,6 +216,7 @@ final class ImportRoutes {
             InputFile.Progress progress) {
         ResourceAccount account = ResourceAccount.current();
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
+        choices.forEach(ImportRoutes::checkArchive);
         var options =
                 new ImportOptions(
                         body.repeated()
@@ -227,7 +234,13 @@ final class ImportRoutes {
                 folder.propose(
                         path -> {
                             String name = String.valueOf(path.getFileName());
-                            return input(path, Optional.ofNullable(choices.get(name)), progress);
+                            InputFile file =
+                                    input(path, Optional.ofNullable(choices.get(name)), progress);
+                            return folder.archiveOf(name)
+                                    .map(choices::get)
+                                    .filter(_ -> file.dialect().equals(InputFile.Dialect.DEFAULT))
+                                    .map(shared -> file.withShared(dialect(Optional.of(shared))))
+                                    .orElse(file);
                         },
                         options,
                         body.graph()
@@ -245,6 +258,16 @@ final class ImportRoutes {
                 proposal.queries(),
                 samples,
                 Optional.empty());
+    }
+
+    private static void checkArchive(String name, FileChoice choice) {
+        if (ZipArchive.isArchive(name)
+                && Stream.of(choice.type(), choice.node(), choice.key(), choice.columns())
+                        .anyMatch(Optional::isPresent)) {
+            throw Call.invalid(
+                    "%s is an archive: choose type, key and columns by the name of a file in it"
+                            .formatted(name));
+        }
     }
 
     private static InputFile input(
@@ -275,13 +298,6 @@ final class ImportRoutes {
                         choice.flatMap(FileChoice::key).orElse(List.of()),
                         types,
                         edges);
-        var dialect =
-                new InputFile.Dialect(
-                        choice.flatMap(FileChoice::encoding).map(InputFile.Dialect::charset),
-                        choice.flatMap(FileChoice::header),
-                        List.of(),
-                        choice.flatMap(FileChoice::dayFirst),
-                        choice.flatMap(FileChoice::skipBadRows).orElse(false));
         return new InputFile(
                 path,
                 targets,
@@ -289,8 +305,18 @@ final class ImportRoutes {
                 Set.of(),
                 Optional.empty(),
                 table.withReferences(references),
-                dialect,
+                dialect(choice),
                 progress);
+    }
+
+    private static InputFile.Dialect dialect(Optional<FileChoice> choice) {
+        return new InputFile.Dialect(
+                choice.flatMap(FileChoice::encoding).map(InputFile.Dialect::charset),
+                choice.flatMap(FileChoice::separator).map(InputFile.Dialect::separatorOf),
+                choice.flatMap(FileChoice::header),
+                List.of(),
+                choice.flatMap(FileChoice::dayFirst),
+                choice.flatMap(FileChoice::skipBadRows).orElse(false));
     }
 
     /** Writes the rows of a graph to a file. Returns its schema. */

@@ -47,17 +47,20 @@ public final class Csv {
      *
      * @param columns present if the file has no header; an empty list means {@code column_1} and so
      *     on
+     * @param separator empty if the first line shows it
      */
     public static RowSource of(
             CsvLayout mapping,
             InputStream stream,
             OptionalLong bytesTotal,
             Charset encoding,
+            Optional<Character> separator,
             Optional<List<String>> columns) {
         return new CsvSource(
                 mapping,
                 new Input(stream, mapping.file().toString(), bytesTotal),
                 encoding,
+                separator,
                 columns);
     }
 

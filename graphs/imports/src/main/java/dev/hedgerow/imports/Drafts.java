@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the tables in files, and then their keys and references. */
 final class Drafts {
@@ -66,8 +68,9 @@ final class Drafts {
         List<TableDraft> drafts =
                 tables.stream().filter(table -> table.rows() > 0).map(TableDraft::new).toList();
         new ReferenceSearch(drafts, known, problems).run();
+        Optional<TableDraft> nodes = EdgeEnds.complete(drafts, known, taken);
         drafts.forEach(Drafts::findKey);
-        return drafts;
+        return Stream.concat(nodes.stream(), drafts.stream()).toList();
     }
 
     /** With a column order_id, order_items and order_payments keep their first word. */

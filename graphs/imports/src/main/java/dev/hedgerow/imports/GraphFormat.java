@@ -5,12 +5,14 @@ import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.ForeignFormats;
 import dev.hedgerow.imports.graph.ApocFiles;
 import dev.hedgerow.imports.graph.EdgeLists;
+import dev.hedgerow.imports.graph.GexfFiles;
 import dev.hedgerow.imports.graph.Gml;
 import dev.hedgerow.imports.graph.GraphFile;
 import dev.hedgerow.imports.graph.GraphSink;
 import dev.hedgerow.imports.graph.JsonGraphs;
 import dev.hedgerow.imports.graph.KuzuExport;
 import dev.hedgerow.imports.graph.Ldbc;
+import dev.hedgerow.imports.graph.TabTriples;
 import dev.hedgerow.imports.graph.Triples;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -22,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ public enum GraphFormat {
     /** Only a database can read it; see {@link #statements}. */
     CYPHER(
             "a Cypher script",
-            "cypher cql cyp",
+            "cypher cypherl cql cyp",
             "(?:(?:\\s*+//[^\\n]*+|\\s*+/\\*(?s:.*?)\\*/)*+\\s*+)(?::begin\\s|(?i:(?:CREATE|MERGE|MATCH)\\s*+(?:\\w++\\s*+=\\s*+)?\\(\\s*+\\w*+\\s*+(?:[:{]|\\)\\s*+(?:[-<;]|[A-Z]++\\s))|(?:CREATE|DROP)\\s++(?:\\w++\\s++)?(?:CONSTRAINT|INDEX)\\s++(?!\\w++\\s++ON\\s++\\w)|UNWIND\\s++(?:[\\[$]|range\\()|LOAD CSV\\s))",
             null),
     APOC_JSON(
@@ -71,6 +72,8 @@ public enum GraphFormat {
             "nt nq",
             ForeignFormats.COMMENTS + "(?:<[a-z]++:[^>\\s]*+>|_:\\S++)\\s++<[a-z]++:",
             Triples::read),
+    GEXF("GEXF", "gexf", "(?s)(?:<[?!][^>]*+>\\s*+)*+<gexf\\b", GexfFiles::read),
+    TAB_TRIPLES("tab-separated triples", "", "(?!)", TabTriples::read),
     NODE_LINK("node-link JSON", "", "(?!)", JsonGraphs::nodeLink),
     /** Without a comment or a name that says so, only integers make a text an edge list. */
     EDGE_LIST(
@@ -78,10 +81,6 @@ public enum GraphFormat {
             "edgelist edges ncol",
             "(?!%%Matrix)(?:(?:[#%](?=[ \\r#%\\n])[^\\n]*+\\s*+)(?:[#%][^\\n]*+\\s*+)*+[0-9]++[ \\t]++[0-9]++[-+.eE0-9 \\t]*+\\r?(?:\\n|\\z)|(?:[ \\t]*+[0-9]++[ \\t]++[0-9]++(?:[ \\t]++[-+.eE0-9]++){0,2}+[ \\t]*+\\r?(?:\\n|\\z)){2}|\\S++ \\S++ \\{(?:'|}))",
             EdgeLists::read);
-
-    private static final Pattern UNNAMED_CONSTRAINT =
-            Pattern.compile(
-                    "(?is)(CREATE|DROP) CONSTRAINT\\s++ON\\s*+(\\(\\s*+(\\w++)[^()]*+\\)\\s*+ASSERT\\b.*)");
 
     private final String title;
     private final String extensions;
@@ -109,6 +108,11 @@ public enum GraphFormat {
         return title;
     }
 
+    /** Whether the files are tables instead, if the user says how their CSV is written. */
+    public boolean canBeTable() {
+        return this == EDGE_LIST || this == TAB_TRIPLES;
+    }
+
     /**
      * The format of the files of one import; empty if they are tables.
      *
@@ -125,6 +129,15 @@ public enum GraphFormat {
         files.forEach(file -> found.putIfAbsent(of(file), file));
         // its files of nodes look like any table
         if (found.containsKey(Optional.of(LDBC))) {
+            found.remove(Optional.empty());
+        }
+        // the small files of a set of triples can be too short to tell
+        if (found.containsKey(Optional.of(TAB_TRIPLES))
+                && files.stream()
+                        .allMatch(file ->
+                                TabTriples.matches(file)
+                                        || FileFormat.name(file)
+                                                .matches("(valid|dev|test)\\.(txt|tsv)"))) {
             found.remove(Optional.empty());
         }
         if (found.size() > 1) {
@@ -165,6 +178,12 @@ public enum GraphFormat {
                                                 && !name.matches(".*\\.(jsonl|ndjson)")
                                                 && JsonGraphs.isNodeLink(file)))
                 .or(() ->
+                        Optional.of(TAB_TRIPLES)
+                                .filter(_ ->
+                                        begin.matches(
+                                                        "(?s)[^\\t\\n]++\\t[^\\t\\n]++\\t[^\\t\\n]++\\n.*")
+                                                && TabTriples.matches(file)))
+                .or(() ->
                         Stream.of(values())
                                 .filter(each ->
                                         name.contains(".")
@@ -197,7 +216,7 @@ public enum GraphFormat {
     /**
      * Passes the statements of a script. {@code :begin} and {@code :commit} only have to pair up,
      * because an import is all or nothing. The commands for indexes and constraints of Neo4j 3 and
-     * 4, which many published scripts have, get their present form.
+     * 4, which many published scripts have, and those of Memgraph get their present form.
      *
      * @param runner throws CYPHER_INVALID and the like, which get the file and line
      */
@@ -214,7 +233,7 @@ public enum GraphFormat {
             for (var next = script.next(); next.isPresent(); next = script.next()) {
                 CypherScript.Statement statement = next.get();
                 if (!statement.isCommand()) {
-                    run(file, statement, runner);
+                    run(file, statement, runner, notes);
                     if (count > 0 && !statement.isEnded()) {
                         notes.accept(
                                 "%s:%d: the last statement has no semicolon. Is the file complete?"
@@ -235,37 +254,13 @@ public enum GraphFormat {
         });
     }
 
-    /** Neo4j 3 drops a constraint by its definition, so the name follows from that. */
-    private static String named(String statement) {
-        Matcher old = UNNAMED_CONSTRAINT.matcher(statement);
-        if (!old.matches()) {
-            return statement;
-        }
-        String name =
-                "constraint_%08x"
-                        .formatted(
-                                old.group(2)
-                                        .replace(old.group(3) + ".", "")
-                                        .replaceFirst(old.group(3), "")
-                                        .replaceAll("[\\s`();]", "")
-                                        .hashCode());
-        return old.group(1).matches("(?i)DROP")
-                ? "DROP CONSTRAINT " + name
-                : "CREATE CONSTRAINT %s IF NOT EXISTS ON %s".formatted(name, old.group(2));
-    }
-
     private static void run(
-            GraphFile file, CypherScript.Statement statement, Consumer<String> runner) {
-        String text =
-                named(statement.text())
-                        .replaceFirst(
-                                "(?is)^(CREATE CONSTRAINT\\s[^(]{0,300}?)\\bON(\\s*+\\([^()]*+\\)\\s*+)ASSERT\\b",
-                                "$1FOR$2REQUIRE")
-                        .replaceFirst(
-                                "(?i)^CREATE INDEX\\s++ON\\s*+:\\s*+(\\w++|`[^`]++`)\\s*+\\(\\s*+(\\w++|`[^`]++`)\\s*+\\)",
-                                "CREATE INDEX IF NOT EXISTS FOR (n:$1) ON (n.$2)");
+            GraphFile file,
+            CypherScript.Statement statement,
+            Consumer<String> runner,
+            Consumer<String> notes) {
         try {
-            runner.accept(text);
+            LegacyCypher.current(statement.text(), notes).ifPresent(runner);
         } catch (HedgerowException e) {
             if (e.failure().kind().ours()) {
                 throw e;

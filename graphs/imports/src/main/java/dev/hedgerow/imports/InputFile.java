@@ -74,9 +74,10 @@ public record InputFile(
     private static final String TYPE = "Row";
 
     /**
-     * How a file is written. Encoding, header and columns are only for CSV.
+     * How a file is written. Encoding, separator, header and columns are only for CSV.
      *
      * @param encoding UTF-8 if empty
+     * @param separator of the fields; empty if the first line shows it
      * @param header whether the first line names the columns; empty to find that out
      * @param columns the names for a file without a header; numbered if empty
      * @param dayFirst whether 01/02/2026 is in February; empty if other values must show it
@@ -84,12 +85,19 @@ public record InputFile(
      */
     public record Dialect(
             Optional<Charset> encoding,
+            Optional<Character> separator,
             Optional<Boolean> header,
             List<String> columns,
             Optional<Boolean> dayFirst,
             boolean skipBadRows) {
         public static final Dialect DEFAULT =
-                new Dialect(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), false);
+                new Dialect(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        false);
 
         public Dialect {
             columns = List.copyOf(columns);
@@ -111,8 +119,42 @@ public record InputFile(
             }
         }
 
+        /**
+         * @param text one character, or {@code tab}
+         * @throws HedgerowException INVALID_REQUEST
+         */
+        public static char separatorOf(String text) {
+            if (text.equals("tab") || text.equals("\\t")) {
+                return '\t';
+            }
+            if (text.length() != 1 || "\"\r\n".contains(text)) {
+                throw HedgerowException.of(
+                        Failure.INVALID_REQUEST,
+                        "'%.40s' is not a separator: expected 'tab', or one character that is neither a double quote nor a line break"
+                                .formatted(text));
+            }
+            return text.charAt(0);
+        }
+
+        /** Whether it has a setting that only CSV has. */
+        public boolean isForCsv() {
+            return encoding.isPresent() || separator.isPresent() || header.isPresent();
+        }
+
+        /** Without the settings that only CSV has. */
+        public Dialect forAnyFormat() {
+            return new Dialect(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    dayFirst,
+                    skipBadRows);
+        }
+
         public Dialect withoutHeader() {
-            return new Dialect(encoding, Optional.of(false), columns, dayFirst, skipBadRows);
+            return new Dialect(
+                    encoding, separator, Optional.of(false), columns, dayFirst, skipBadRows);
         }
     }
 
@@ -245,6 +287,12 @@ public record InputFile(
     public InputFile with(TableChoice otherChoice, Dialect otherDialect) {
         return new InputFile(
                 path, targets, leftOut, nulls, decimalMark, otherChoice, otherDialect, progress);
+    }
+
+    /** The same file with the dialect of several files. The settings of CSV apply only to CSV. */
+    public InputFile withShared(Dialect shared) {
+        InputFile file = with(choice, shared);
+        return file.isTyped() ? with(choice, shared.forAnyFormat()) : file;
     }
 
     /**
@@ -405,7 +453,7 @@ public record InputFile(
     }
 
     FileFormat format() {
-        return choice.isDeclared() ? FileFormat.JSON_LINES : FileFormat.of(path);
+        return choice.isDeclared() ? FileFormat.JSON_LINES : FileFormat.of(path, dialect);
     }
 
     private RowSource open() {

@@ -77,10 +77,10 @@ final class Inputs {
 
     private InputFile withHeader(InputFile file) {
         InputFile.Dialect dialect = file.dialect();
-        if (file.isTyped() && (dialect.header().isPresent() || dialect.encoding().isPresent())) {
+        if (file.isTyped() && dialect.isForCsv()) {
             throw HedgerowException.of(
                     Failure.INVALID_REQUEST,
-                    "%s is not a CSV file: leave out its header, columns and encoding"
+                    "%s is not a CSV file: leave out its separator, header, columns and encoding"
                             .formatted(file.name()));
         }
         if (file.isTyped() || dialect.header().isPresent()) {

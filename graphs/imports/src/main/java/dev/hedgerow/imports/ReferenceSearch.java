@@ -84,8 +84,7 @@ final class ReferenceSearch {
             }
         }
         if (!candidates.isEmpty()) {
-            draft.profile.read(
-                    row -> candidates.forEach(c -> c.addCell(row.values().get(c.column.name()))));
+            draft.profile.read(row -> candidates.forEach(c -> c.addRow(draft, row.values())));
         }
         for (ColumnProfile column : draft.profile.columns()) {
             TableColumn chosen = choice.references().get(column.name());
@@ -94,7 +93,7 @@ final class ReferenceSearch {
                         draft,
                         column,
                         candidates.stream()
-                                .filter(c -> c.column == column && c.isReference())
+                                .filter(c -> c.column == column && c.isReference(draft))
                                 .toList());
             } else if (!chosen.equals(TableColumn.NONE)) {
                 draft.references.add(chosen(draft, column, chosen));
@@ -121,6 +120,7 @@ final class ReferenceSearch {
                 draft.references.add(best);
             }
         } else if (!all.isEmpty()) {
+            draft.unclear.add(column.name());
             // the values cover most of the smallest table
             List<String> names =
                     all.stream()
@@ -250,7 +250,9 @@ final class ReferenceSearch {
         boolean text =
                 format == ValueFormat.TEXT
                         && key.apparentFormat().filter(ValueFormat.TEXT::equals).isPresent();
-        boolean role = draft != target && ReferenceNames.isRole(column.name());
+        boolean role =
+                draft != target
+                        && (ReferenceNames.isRole(column.name()) || draft.isEnd(column.name()));
         return named || role || (text && !(own && draft.profile.isNamedAsKey(column)))
                 ? Optional.of(
                         new Candidate(
@@ -278,6 +280,9 @@ final class ReferenceSearch {
         private long values;
         private long matches;
 
+        /** The values that repeat the key of their own row. */
+        private long copies;
+
         Candidate(
                 ColumnProfile column,
                 TableDraft target,
@@ -293,8 +298,27 @@ final class ReferenceSearch {
             this.named = named;
         }
 
-        void addCell(@Nullable Object cell) {
+        void addRow(TableDraft draft, Map<String, @Nullable Object> row) {
+            Object cell = row.get(column.name());
             CellValue.references(column, cell).forEach(this::add);
+            if (cell != null && draft.key.size() == 1 && !draft.key.contains(column.name())) {
+                Object key = row.get(draft.key.getFirst());
+                copies +=
+                        key != null && ColumnProfile.hash(key) == ColumnProfile.hash(cell) ? 1 : 0;
+            }
+        }
+
+        /**
+         * Whether the column is another name of its row, as Label is in Gephi's tables. In a
+         * hierarchy, many roots can be their own parents. Ids of different tables can be equal.
+         */
+        private boolean isCopy(TableDraft draft) {
+            if (draft.isEnd(column.name()) || (named && draft != target)) {
+                return false;
+            }
+            return ReferenceNames.isSelf(column.name()) || ReferenceNames.isRole(column.name())
+                    ? draft == target && copies == matches
+                    : (draft == target || isText(column)) && 2 * copies > matches;
         }
 
         private void add(@Nullable Object value) {
@@ -311,11 +335,9 @@ final class ReferenceSearch {
             }
         }
 
-        boolean isReference() {
-            double share = reference().share();
-            return named
-                    ? share >= SHARE_WITH_NAME
-                    : share >= SHARE_WITHOUT_NAME && found.size() > 1;
+        boolean isReference(TableDraft draft) {
+            double min = named || draft.isEnd(column.name()) ? SHARE_WITH_NAME : SHARE_WITHOUT_NAME;
+            return reference().share() >= min && (named || found.size() > 1) && !isCopy(draft);
         }
 
         Reference reference() {

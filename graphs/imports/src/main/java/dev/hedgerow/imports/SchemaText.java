@@ -43,8 +43,11 @@ final class SchemaText {
     }
 
     private void node(TableDraft draft) {
-        String file = quoted(ColumnNames.file(file(draft)));
-        text.append("\nnode %s @description(%s) {%n".formatted(Schemas.quoted(draft.type), file));
+        String file =
+                draft.profile.files().isEmpty()
+                        ? ""
+                        : " @description(%s)".formatted(quoted(ColumnNames.file(file(draft))));
+        text.append("\nnode %s%s {%n".formatted(Schemas.quoted(draft.type), file));
         // the edge has the value of a reference, unless the key needs it
         properties(draft, name -> draft.isReference(name) && !draft.key.contains(name));
         text.append("}\n");

@@ -4,6 +4,7 @@ import dev.hedgerow.imports.column.ColumnProfile;
 import dev.hedgerow.imports.column.ValueFormat;
 import dev.hedgerow.imports.column.WordNames;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,13 +43,27 @@ final class TableDraft {
 
     boolean isReferenced;
 
+    /** Present if the table is a list of edges. */
+    final Optional<EdgeEnds> ends;
+
+    /** The columns that fit the keys of several tables. */
+    final Set<String> unclear = new HashSet<>();
+
     TableDraft(TableProfile profile) {
         this.profile = profile;
         this.type = profile.choice().type().orElse(profile.shortType());
+        this.ends = EdgeEnds.of(profile);
         this.key =
                 hasChosenKey() || profile.choice().isDeclared()
                         ? profile.choice().key()
-                        : profile.key().map(column -> List.of(column.name())).orElse(List.of());
+                        : profile.key()
+                                .filter(column -> !isEnd(column.name()))
+                                .map(column -> List.of(column.name()))
+                                .orElse(List.of());
+    }
+
+    boolean isEnd(String column) {
+        return ends.filter(each -> each.has(column)).isPresent();
     }
 
     /** A table whose type exists, with its key. */
@@ -108,9 +123,10 @@ final class TableDraft {
                 && !profile.choice().isNode()
                 && !isReferenced
                 && references.stream().allMatch(r -> r.isComplete(profile.rows()))
-                && profile.columns().stream()
-                        .map(column -> String.join("_", WordNames.words(column.name())))
-                        .noneMatch(NAMES::contains);
+                && (references.stream().allMatch(r -> isEnd(r.column().name()))
+                        || profile.columns().stream()
+                                .map(column -> String.join("_", WordNames.words(column.name())))
+                                .noneMatch(NAMES::contains));
     }
 
     boolean isReference(String column) {

@@ -175,6 +175,9 @@ final class GraphFormatTest {
                     a.json ~ {"nodes": [{"id": 1}],\\n"links": [{"source": 1,         ~ a.json:2:
                     a.txt  ~ 1 2\\n2 3\\n3                                            ~ a.txt:3: expected 2 fields, got 1
                     a.nt   ~ <a:a> <a:b> <a:c> .\\n<a:a> <a:b> "cut                   ~ a.nt:2: the line is no triple
+                    a.json ~ {"nodes": [{"id": 1}], "adjacency": [[{"id": 1}]]}       ~ without 'links' or 'edges'
+                    a.gexf ~ <gexf><graph><node id="1"><nodes/></node></graph></gexf> ~ a.gexf:1: the GEXF cannot be read: nested
+                    a.gexf ~ <!DOCTYPE gexf [<!ENTITY e SYSTEM "a.gexf">]><gexf>&e;</gexf> ~ "e" was referenced, but not declared
                     a.nq   ~ <a:a> <a:b> <a:c> <a:d> .                                ~ a.nq:1: the file is N-Quads
                     """)
     void errorNamesFileAndLine(String name, String content, String error) throws IOException {
@@ -199,6 +202,7 @@ final class GraphFormatTest {
                     APOC_CSV ~ _id,_labels," ~ x
                     MCP_MEMORY ~ {"a": ~ [
                     LDBC ~ id ~ |
+                    GEXF ~ <gexf><graph><node id=" ~ x
                     """)
     void endlessValueIsRefused(GraphFormat format, String start, String repeated)
             throws IOException {
@@ -249,6 +253,8 @@ final class GraphFormatTest {
                                 "1\t2\n3\t4\n",
                                 "a.csv",
                                 "Match (ID),type\n1,node\n",
+                                "b.tsv",
+                                "id\tteam\tboss\na\tx\tb\nb\tx\tc\n",
                                 "a.jsonl",
                                 "{\"nodes\": [{\"id\": 1}]}\n",
                                 "a.json",
@@ -262,5 +268,25 @@ final class GraphFormatTest {
                         GraphFormat.of(
                                 write(Map.of("a.gml", "graph [ ]", "b.csv", "a,b\n"), false)))
                 .hasMessageContaining("a.gml is GML");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    CREATE INDEX ON :`A`(`b`, c) ~ CREATE INDEX _ IF NOT EXISTS FOR (n:`A`) ON (n.`b`, n.c)
+                    CREATE EDGE INDEX ON :A(b) ~ CREATE INDEX _ IF NOT EXISTS FOR ()-[n:A]-() ON (n.b)
+                    DROP INDEX ON :A(b) ~ DROP INDEX _ IF EXISTS
+                    CREATE INDEX ON :`A` ~ nothing
+                    CREATE CONSTRAINT ON (u:A) ASSERT EXISTS (u.b) ~ CREATE CONSTRAINT _ IF NOT EXISTS FOR (u:A) REQUIRE u.b IS NOT NULL
+                    CREATE CONSTRAINT ON (u:A) ASSERT u.b, u.c IS UNIQUE ~ CREATE CONSTRAINT _ IF NOT EXISTS FOR (u:A) REQUIRE (u.b, u.c) IS UNIQUE
+                    """)
+    void commandOfMemgraphGetsItsPresentForm(String old, String current) {
+        assertThat(
+                        LegacyCypher.current(old, _ -> {})
+                                .orElse("nothing")
+                                .replaceFirst("\\w+_\\p{XDigit}{8}", "_"))
+                .isEqualTo(current);
     }
 }

@@ -25,7 +25,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SteeredImportTest {
     private static final Dialect SKIP =
-            new Dialect(Optional.empty(), Optional.empty(), List.of(), Optional.empty(), true);
+            new Dialect(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    Optional.empty(),
+                    true);
 
     @TempDir Path folder;
 
@@ -193,6 +199,7 @@ class SteeredImportTest {
                 new Dialect(
                         Optional.of(windows),
                         Optional.empty(),
+                        Optional.empty(),
                         List.of(),
                         Optional.of(false),
                         false);
@@ -235,8 +242,8 @@ class SteeredImportTest {
     void otherFormatsAreNamed() {
         assertThatThrownBy(() -> propose(file("a.json", "{\n \"nodes\": []\n}")))
                 .hasMessageContaining("is one JSON document");
-        assertThatThrownBy(() -> propose(file("a.gexf", "<?xml version='1.0'?><gexf/>")))
-                .hasMessageContaining("is XML, but not GraphML");
+        assertThatThrownBy(() -> propose(file("a.xml", "<?xml version='1.0'?><rows/>")))
+                .hasMessageContaining("is XML, but neither GraphML");
     }
 
     @ParameterizedTest
@@ -253,6 +260,14 @@ class SteeredImportTest {
                     a.txt => Hello there, this is a note.\\nThat is all, folks. => an unknown format
                     a.txt => nodedef>name VARCHAR,label VARCHAR\\na,A => GDF
                     a.json => {"elements": {"nodes": [{"data": {"id": "a"}}]}} => Cytoscape
+                    a.json => {"data": [], "directed": true, "elements": {"nodes": [{"data": {"id": "a"}}]}} => Cytoscape
+                    a.json => [{"data": {"id": "a"}}, {"data": {"id": "b"}}] => Cytoscape
+                    a.json => {"id": 1, "outE": {"k": [{"inV": 2}]}}\\n{"id": 2} => GraphSON
+                    a.json => {"id": {"@type": "g:Int32", "@value": 1}} => GraphSON
+                    a.json => {"graph": {"nodes": {"a": {}}, "edges": [{"source": "a"}]}} => one JSON document
+                    a.json => [{"@id": "a:a", "a:b": [{"@id": "a:c"}]}] => JSON-LD
+                    a.jsonld => {"@context": {}} => JSON-LD
+                    a => DZV1(abc => bolt://
                     a.txt => {"a": 1, "b": 2} => is JSON
                     a => #!/bin/sh\\necho a, b => a script
                     a.sql => SELECT a, b FROM c => is SQL
@@ -341,5 +356,83 @@ class SteeredImportTest {
                 .asString()
                 .contains("b.csv:2", "(2 rows)")
                 .doesNotContain("--skip-bad-rows");
+    }
+
+    @Test
+    void separatorOverridesTheFirstLine() throws IOException {
+        InputFile file = file("a.dat", "id^name, first\n1^Lee, Ann\n");
+        var dialect =
+                new Dialect(
+                        Optional.empty(),
+                        Optional.of(Dialect.separatorOf("^")),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty(),
+                        false);
+
+        assertThat(rows(propose(file.withShared(dialect)))).contains("'name_first':'Lee, Ann'");
+        assertThatThrownBy(() -> Dialect.separatorOf("::")).hasMessageContaining("one character");
+        assertThatThrownBy(
+                        () -> propose(file("a.jsonl", "{\"id\": 1}").with(file.choice(), dialect)))
+                .hasMessageContaining("not a CSV file");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            quoteCharacter = '§',
+            textBlock =
+                    """
+                    Source,Target,Label\\na,b,x\\nb,c,y => 'from':'a','to':'b'
+                    weight,target_id,source_id\\n5,2,1\\n6,4,3 => 'from':1,'to':2
+                    node1,node2\\n1,2\\n3,4 => 'from':1,'to':2
+                    from,to\\n1,2\\n2,3 => 'from':1,'to':2
+                    head,relation,tail\\na,r,b\\nb,r,c => 'from':'a','to':'b'
+                    protein1,protein2,score\\na,b,1\\nb,c,2 => 'from':'a','to':'b'
+                    1,2\\n1,3\\n2,3 => 'from':1,'to':2
+                    src,dst\\n1,x\\n1,x => 'from':'1','to':'x'
+                    """)
+    void loneTableOfEdgesGetsANodeForEachEnd(String text, String edge) throws IOException {
+        InputFile links = file("links.csv", text.translateEscapes());
+        Proposal first = propose(links);
+
+        assertThat(first.tables().getFirst().ends()).containsExactly("Node", "Node");
+        assertThat(rows(first)).contains(edge, "'type':'Node'");
+        assertThat(rows(after(first, links))).contains(edge).doesNotContain("'type':'Node'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            textBlock =
+                    """
+                    from_year,to_year,rate\\n2000,2001,5\\n2001,2002,6
+                    start,end\\n1,2\\n2,3
+                    phone1,phone2\\na,b\\nc,d
+                    1,2\\n2,1\\n3,1
+                    Id,Label\\na,a\\nb,b\\nc,c\\nd,d\\ne,e\\nf,f\\ng,g\\nh,h\\ni,i\\nj,Jay
+                    id,original_id\\n1,1\\n2,2
+                    """)
+    void rangesAndCopiesOfTheKeyAreNoEdges(String text) throws IOException {
+        assertThat(propose(file("a.csv", text.translateEscapes())).schema().edges()).isEmpty();
+    }
+
+    @Test
+    void tablesOfGephiAreNodesAndEdges() throws IOException {
+        InputFile nodes = file("nodes.csv", "Id,Label\na,a\nb,b\nc,c\n");
+        InputFile edges = file("edges.csv", "Source,Target,Id,Label\na,b,0,x\nb,c,1,y\nc,d,2,z\n");
+        Proposal proposal = propose(nodes, edges);
+
+        assertThat(proposal.schema().nodes()).hasSize(1);
+        assertThat(proposal.schema().edges()).hasSize(1);
+        assertThat(rows(proposal)).contains("'id':'a','label':'a'", "'from':'c','to':'d'");
+        assertThat(propose(ref(edges, "Source", "")).schema().edges()).isEmpty();
+    }
+
+    @Test
+    void firstLineWhoseValueRecursIsInDoubt() throws IOException {
+        assertThat(propose(file("a.csv", "Ann,Bob\nBob,Cid\n")).problems())
+                .extracting(RowProblem::kind)
+                .contains(RowProblem.Kind.UNCLEAR_HEADER);
     }
 }

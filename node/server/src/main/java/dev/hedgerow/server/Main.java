@@ -399,8 +399,8 @@ public final class Main {
                                         world,
                                         () ->
                                                 node.get()
-                                                        .map(Node::queriesStalled)
-                                                        .orElse(Duration.ZERO)),
+                                                        .map(Node::vitals)
+                                                        .orElse(Liveness.Vitals.NONE)),
                                 this::checks,
                                 this::version,
                                 meters,

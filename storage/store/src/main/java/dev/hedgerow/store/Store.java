@@ -152,6 +152,9 @@ public interface Store extends AutoCloseable {
     /**
      * Why writes through this node fail now: its log has failed or does not answer, or its disk is
      * full. The call does not wait for the disk or for other nodes.
+     *
+     * @return NOT_READY for a stalled write, DISK_FULL, or SHUTTING_DOWN. Without a cluster, any
+     *     other code is a failure of the log, which lasts until the store is opened again
      */
     Optional<HedgerowException> writeFailure();
 

@@ -149,7 +149,8 @@ final class FaultyMachinesTest {
                 assertThat(inFlight.await()).isEqualTo(Failure.OUTCOME_UNKNOWN);
                 assertThat(failureOf(store)).as("later").isEqualTo(Failure.NOT_READY);
                 assertThat(limit.passed(clock)).isFalse();
-                assertThat(store.writeFailure()).isPresent();
+                assertThat(store.writeFailure().map(HedgerowException::failure))
+                        .contains(Failure.NOT_READY);
 
                 disk.latency(Duration.ZERO);
                 clock.sleep(Duration.ofDays(2));
@@ -178,7 +179,8 @@ final class FaultyMachinesTest {
             disk.low(false);
             disk.failing(true);
             assertThat(failureOf(store)).isEqualTo(Failure.OUTCOME_UNKNOWN);
-            assertThat(store.writeFailure()).isPresent();
+            assertThat(store.writeFailure().map(HedgerowException::failure))
+                    .contains(Failure.UNAVAILABLE);
         }
     }
 }

@@ -92,6 +92,7 @@ public final class CellCommands implements PlainCommand.Group {
                     (cell.silent()
                                     ? "silent since " + TextFormat.moment(cell.heartbeatAt())
                                     : cell.state())
+                            + cell.writeFailure().map(_ -> ", cannot commit").orElse("")
                             + cell.maintainedUntil()
                                     .map(_ ->
                                             ", maintained until "

@@ -49,6 +49,13 @@ final class FileOptions {
     @Nullable String encoding;
 
     @Option(
+            names = "--separator",
+            paramLabel = "CHARACTER|tab",
+            description =
+                    "The separator of the fields in CSV files; by default, the first line shows it")
+    @Nullable String separator;
+
+    @Option(
             names = "--date-order",
             paramLabel = "dmy|mdy",
             description = "The order in dates such as 01/02/2026")
@@ -63,26 +70,37 @@ final class FileOptions {
         return isForCsv() || !references.isEmpty() || dateOrder != null || skipBadRows;
     }
 
-    private boolean isForCsv() {
-        return header != null || encoding != null || !columns.isEmpty();
+    boolean isForCsv() {
+        return separator != null || header != null || encoding != null || !columns.isEmpty();
     }
 
     /** The files with these options. */
     List<InputFile> apply(List<InputFile> files) {
-        if (isForCsv() && files.stream().allMatch(InputFile::isTyped)) {
+        List<InputFile> applied =
+                files.stream()
+                        .map(file ->
+                                file.with(
+                                        file.choice().withReferences(references(file, files)),
+                                        dialect(file, files)))
+                        .toList();
+        if (isForCsv() && applied.stream().allMatch(InputFile::isTyped)) {
             throw UsageErrors.of(
-                    "--header, --columns and --encoding are for CSV files, and there is none");
+                    "--separator, --header, --columns and --encoding are for CSV files, and there is none");
         }
-        return files.stream()
-                .map(file ->
-                        file.with(
-                                file.choice().withReferences(references(file, files)),
-                                dialect(file, files)))
-                .toList();
+        return applied;
     }
 
     private Dialect dialect(InputFile file, List<InputFile> files) {
-        boolean isCsv = !file.isTyped();
+        var shared =
+                new Dialect(
+                        Optional.ofNullable(encoding).map(Dialect::charset),
+                        Optional.ofNullable(separator).map(Dialect::separatorOf),
+                        Optional.ofNullable(header),
+                        List.of(),
+                        Optional.ofNullable(dateOrder).map(DateOrder.DMY::equals),
+                        skipBadRows);
+        InputFile read = file.withShared(shared);
+        boolean isCsv = !read.isTyped();
         List<String> names = List.of();
         for (String option : columns) {
             int equals = option.indexOf('=');
@@ -95,12 +113,14 @@ final class FileOptions {
                 names = List.of(option.substring(equals + 1).split(",", -1));
             }
         }
+        Dialect own = read.dialect();
         return new Dialect(
-                Optional.ofNullable(encoding).filter(_ -> isCsv).map(Dialect::charset),
-                Optional.ofNullable(header).filter(_ -> isCsv),
+                own.encoding(),
+                own.separator(),
+                own.header(),
                 names,
-                Optional.ofNullable(dateOrder).map(DateOrder.DMY::equals),
-                skipBadRows);
+                own.dayFirst(),
+                own.skipBadRows());
     }
 
     private Map<String, TableColumn> references(InputFile file, List<InputFile> files) {

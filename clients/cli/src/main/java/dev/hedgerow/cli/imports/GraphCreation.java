@@ -7,6 +7,8 @@ import dev.hedgerow.cli.session.Session;
 import dev.hedgerow.cli.session.UsageErrors;
 import dev.hedgerow.cli.terminal.CellFormat;
 import dev.hedgerow.cli.terminal.ResultTable;
+import dev.hedgerow.cli.terminal.TextFormat;
+import dev.hedgerow.client.ClientException;
 import dev.hedgerow.imports.ImportOptions;
 import dev.hedgerow.imports.Proposal;
 import dev.hedgerow.schema.Schema;
@@ -84,14 +86,14 @@ final class GraphCreation {
         }
         session.node().graphs().create(name, text, file.toString(), null);
         WriteResult written = loaded(proposal, folder);
-        Map<String, QueryResult> queries = queries(proposal);
         if (session.json()) {
-            return answer(proposal, Optional.of(written), List.copyOf(queries.keySet()));
+            return answer(proposal, Optional.of(written), List.copyOf(queries(proposal).keySet()));
         }
         session.paragraph(
                 "Created graph %s with %s; its schema is in %s"
                         .formatted(name, CellFormat.counts(written.counts()), file));
-        print(queries);
+        session.terminal().out().flush();
+        print(queries(proposal));
         return 0;
     }
 
@@ -111,12 +113,22 @@ final class GraphCreation {
                 _ -> {});
     }
 
-    /** The first queries that have rows. */
+    /** The first queries that have rows. The import has succeeded, whatever becomes of them. */
     private Map<String, QueryResult> queries(Proposal proposal) {
         Map<String, QueryResult> answered = new LinkedHashMap<>();
         for (String cypher : proposal.queries()) {
             if (answered.size() < QUERIES) {
-                QueryResult result = context.graph().query(Query.of(cypher));
+                QueryResult result;
+                try {
+                    result = context.graph().query(Query.of(cypher));
+                } catch (ClientException e) {
+                    session.terminal()
+                            .err()
+                            .println(
+                                    "The rows are committed, but a sample query has failed: "
+                                            + TextFormat.cut(e.detail(), 200));
+                    break;
+                }
                 if (!result.rows().isEmpty()) {
                     answered.put(cypher, result);
                 }

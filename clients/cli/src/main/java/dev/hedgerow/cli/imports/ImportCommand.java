@@ -11,6 +11,7 @@ import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.ImportOptions.MissingNodes;
 import dev.hedgerow.imports.ImportOptions.RepeatedKeys;
 import dev.hedgerow.imports.InputFile;
+import dev.hedgerow.imports.ZipArchive;
 import dev.hedgerow.kernel.Failure;
 import java.io.File;
 import java.io.IOException;
@@ -37,8 +38,8 @@ public final class ImportCommand {
             It proposes types, keys and edges, writes them to GRAPH.pg, creates the graph and
             loads the files. If GRAPH.pg exists, it is used. A later import of newer files shows
             what changes. Columns are mapped as with 'hedgerow load'. Cypher scripts, the exports
-            of APOC, Kuzu and LDBC, GML, edge lists, node-link JSON, N-Triples and the MCP memory
-            file become an open graph.
+            of APOC, Kuzu and LDBC, GML, GEXF, edge lists, node-link JSON, triples and the MCP
+            memory file become an open graph. A directory or a ZIP archive stands for its files.
 
             Examples:
               hedgerow import shop customers.csv products.csv orders.csv
@@ -113,12 +114,17 @@ public final class ImportCommand {
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
             List<InputFile> inputs =
-                    inputs(expanded(files), nulls == null ? List.of() : nulls, mark, bar);
+                    inputs(
+                            unpacked(expanded(files), folder.path()),
+                            nulls == null ? List.of() : nulls,
+                            mark,
+                            bar);
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             Optional<GraphFormat> format =
-                    GraphFormat.of(inputs.stream().map(InputFile::path).toList());
+                    GraphFormat.of(inputs.stream().map(InputFile::path).toList())
+                            .filter(each -> !(each.canBeTable() && fileOptions.isForCsv()));
             return format.isPresent()
                     ? graph(of.apply(inputs), format.get(), exists, hasOptions)
                     : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());
@@ -183,6 +189,21 @@ public final class ImportCommand {
             throw UsageErrors.of("%s has no files".formatted(arguments.getFirst()));
         }
         return files;
+    }
+
+    /** A ZIP archive stands for its files. */
+    private static List<String> unpacked(List<String> files, Path folder) {
+        var all = new ArrayList<String>();
+        for (String each : files) {
+            if (ZipArchive.isArchive(each)) {
+                Path target = folder.resolve("archives").resolve(Integer.toString(all.size()));
+                ZipArchive.unpack(Path.of(each), target, ZipArchive.BYTES_MAX, () -> {})
+                        .forEach(file -> all.add(file.toString()));
+            } else {
+                all.add(each);
+            }
+        }
+        return all;
     }
 
     private static List<InputFile> inputs(

@@ -39,16 +39,20 @@ public final class CsvSource implements RowSource {
     private boolean isBroken;
 
     public CsvSource(CsvLayout mapping, Input input) {
-        this(mapping, input, StandardCharsets.UTF_8, Optional.empty());
+        this(mapping, input, StandardCharsets.UTF_8, Optional.empty(), Optional.empty());
     }
 
     public CsvSource(
-            CsvLayout mapping, Input input, Charset encoding, Optional<List<String>> columns) {
+            CsvLayout mapping,
+            Input input,
+            Charset encoding,
+            Optional<Character> separator,
+            Optional<List<String>> columns) {
         this.columns = columns;
         this.mapping = mapping;
         this.input = input;
         BufferedReader text = decoded(input, encoding);
-        this.iterator = iterator(text, separator(text), records);
+        this.iterator = iterator(text, separator.orElseGet(() -> separator(text)), records);
     }
 
     static BufferedReader decoded(InputStream bytes, Charset encoding) {

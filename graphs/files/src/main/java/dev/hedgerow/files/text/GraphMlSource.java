@@ -5,131 +5,48 @@ import dev.hedgerow.files.GraphMl;
 import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.SourceLocation;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
 
 /** See {@link GraphMl}. */
-public final class GraphMlSource extends DocumentSource {
+public final class GraphMlSource extends XmlSource {
     private static final String LABEL = "~label";
 
-    /** The parser keeps every name that it has seen. */
-    private static final int NAMES_MAX = 10_000;
-
     private final Map<String, Key> keys = new LinkedHashMap<>();
-    private final Set<String> names = new HashSet<>();
-    private @Nullable XMLStreamReader reader;
+
     private boolean isDirected = true;
     private boolean hasGraph;
 
     private record Key(String domain, String column, Optional<String> fallback) {}
 
     public GraphMlSource(Input input) {
-        super(input);
-    }
-
-    private XMLStreamReader xml() throws XMLStreamException {
-        if (reader == null) {
-            XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-            factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-            factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-            // without a DTD there are only entities such as &amp;, of which the JDK allows 100,000
-            factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
-            factory.setProperty("jdk.xml.totalEntitySizeLimit", 0);
-            reader = factory.createXMLStreamReader(input);
-        }
-        return reader;
-    }
-
-    private int advance() throws XMLStreamException {
-        XMLStreamReader xml = xml();
-        int event = xml.next();
-        if (xml.isStartElement()) {
-            names.add(xml.getPrefix() + xml.getLocalName());
-            for (int i = 0; i < xml.getAttributeCount(); i++) {
-                names.add(xml.getAttributePrefix(i) + xml.getAttributeLocalName(i));
-            }
-            for (int i = 0; i < xml.getNamespaceCount(); i++) {
-                names.add(xml.getNamespacePrefix(i) + xml.getNamespaceURI(i));
-            }
-        } else if (event == XMLStreamConstants.PROCESSING_INSTRUCTION) {
-            names.add(xml.getPITarget());
-        }
-        if (names.size() > NAMES_MAX) {
-            throw new XMLStreamException("it has too many different names");
-        }
-        return event;
+        super(input, "GraphML");
     }
 
     @Override
-    Optional<Row> read() {
-        try {
-            while (xml().hasNext()) {
-                switch (advance() == XMLStreamConstants.START_ELEMENT ? xml().getLocalName() : "") {
-                    case "key" -> key();
-                    case "graph" -> {
-                        if (hasGraph) {
-                            throw new XMLStreamException("it has several graphs");
-                        }
-                        hasGraph = true;
-                        isDirected = !attribute("edgedefault", "").equals("undirected");
+    Optional<Row> readXml() throws XMLStreamException {
+        while (xml().hasNext()) {
+            switch (advance() == XMLStreamConstants.START_ELEMENT ? xml().getLocalName() : "") {
+                case "key" -> key();
+                case "graph" -> {
+                    if (hasGraph) {
+                        throw new XMLStreamException("it has several graphs");
                     }
-                    case "node", "edge" -> {
-                        return Optional.of(element(xml().getLocalName()));
-                    }
-                    case "hyperedge" ->
-                            throw new XMLStreamException("hyperedges are not supported");
-                    default -> {}
+                    hasGraph = true;
+                    isDirected = !attribute("edgedefault", "").equals("undirected");
                 }
-            }
-            return Optional.empty();
-        } catch (XMLStreamException e) {
-            return bad(
-                    reader == null ? 1 : reader.getLocation().getLineNumber(),
-                    "the GraphML cannot be read: "
-                            + String.valueOf(e.getMessage())
-                                    .replaceFirst("(?s)^ParseError.*?Message: ", ""));
-        }
-    }
-
-    private String attribute(String name, String fallback) throws XMLStreamException {
-        return Objects.requireNonNullElse(xml().getAttributeValue(null, name), fallback);
-    }
-
-    /** Moves to the next child of the current element; false at its end. */
-    private boolean child() throws XMLStreamException {
-        do {
-            advance();
-        } while (!xml().isStartElement() && !xml().isEndElement());
-        return xml().isStartElement();
-    }
-
-    /** Reads to the end of the current element; empty if it has children. */
-    private Optional<String> text() throws XMLStreamException {
-        var text = new StringBuilder();
-        boolean isPlain = true;
-        int depth = 1;
-        while (depth > 0) {
-            switch (advance()) {
-                case XMLStreamConstants.START_ELEMENT -> {
-                    depth++;
-                    isPlain = false;
+                case "node", "edge" -> {
+                    return Optional.of(element(xml().getLocalName()));
                 }
-                case XMLStreamConstants.END_ELEMENT -> depth--;
-                case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA ->
-                        text.append(xml().getText());
+                case "hyperedge" -> throw new XMLStreamException("hyperedges are not supported");
                 default -> {}
             }
         }
-        return isPlain ? Optional.of(text.toString()) : Optional.empty();
+        return Optional.empty();
     }
 
     private void key() throws XMLStreamException {

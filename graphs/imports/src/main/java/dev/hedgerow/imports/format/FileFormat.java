@@ -55,7 +55,7 @@ public enum FileFormat {
     /**
      * @throws HedgerowException ROWS_INVALID with the name of a format that cannot be read
      */
-    public static FileFormat of(Path path) {
+    public static FileFormat of(Path path, Dialect dialect) {
         String name = name(path);
         String head = head(path).replaceFirst("^(" + UTF_8_MARK + ")?\\s*", "");
         boolean isParquet = (name.endsWith(".parquet") || name.endsWith(".pq")) && !isPacked(path);
@@ -69,10 +69,12 @@ public enum FileFormat {
         }
         if (isXml) {
             throw ForeignFormats.unsupported(
-                    path, "XML, but not GraphML: convert it to GraphML or CSV");
+                    path, "XML, but neither GraphML nor GEXF: convert it to GraphML or CSV");
         }
         if (!name.matches(".*\\.(jsonl|ndjson|json)")) {
-            ForeignFormats.rejectUnlessCsv(path, name, head);
+            if (dialect.separator().isEmpty()) {
+                ForeignFormats.rejectUnlessCsv(path, name, head);
+            }
             return CSV;
         }
         if (OPEN_OBJECT.matcher(head).lookingAt()) {
@@ -109,6 +111,7 @@ public enum FileFormat {
                         Compression.open(path),
                         size,
                         encoding,
+                        dialect.separator(),
                         dialect.header().filter(has -> !has).map(_ -> dialect.columns()));
             }
         };
@@ -128,11 +131,12 @@ public enum FileFormat {
     /**
      * Compares the first line with the columns of numbers below it, like Python's {@code
      * csv.Sniffer}. Years and dates can also name columns, and pandas numbers them after an empty
-     * field.
+     * field. A first line of strings is in doubt if one of them is also a value below it.
      */
     public static FirstLine firstLine(Path path, Dialect dialect) {
         var first = new LinkedHashMap<String, String>();
         var numeric = new HashMap<String, Boolean>();
+        var repeated = new HashSet<String>();
         try (RowSource source = CSV.open(path, Set.of(), dialect.withoutHeader())) {
             if (!(source.next().orElse(null) instanceof Row.NodeRow line)) {
                 return FirstLine.HEADER;
@@ -146,6 +150,9 @@ public enum FileFormat {
                             .forEach((column, cell) -> {
                                 if (cell instanceof String text
                                         && !ColumnProfile.isNullWord(text)) {
+                                    if (first.containsValue(text.strip())) {
+                                        repeated.add(text.strip());
+                                    }
                                     numeric.merge(
                                             column,
                                             NUMBER_OR_DATE.matcher(text.strip()).matches(),
@@ -164,6 +171,9 @@ public enum FileFormat {
                         .map(Map.Entry::getValue)
                         .filter(text -> !ColumnProfile.isNullWord(text))
                         .toList();
+        if (above.isEmpty() && !repeated.isEmpty()) {
+            return FirstLine.UNCLEAR;
+        }
         if (above.isEmpty() || !above.stream().allMatch(NUMBER_OR_DATE.asMatchPredicate())) {
             return FirstLine.HEADER;
         }

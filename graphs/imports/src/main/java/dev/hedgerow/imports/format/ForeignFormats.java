@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForeignFormats {
     private static final String CONVERT = ": convert it to GraphML, GML or CSV";
-    private static final String UNPACK = ": unpack it; only gzip and Zstandard are read";
+    private static final String UNPACK = ": unpack it; only gzip, Zstandard and ZIP are read";
     public static final String COMMENTS =
             "(?:\\s*+(?://|#|--)[^\\n]*+|\\s*+/\\*(?s:.*?)\\*/)*+\\s*+";
     private static final Pattern TABLE_NAME = Pattern.compile(".*\\.(csv|tsv|tab|psv)");
@@ -43,7 +43,11 @@ public final class ForeignFormats {
                     new Signature(
                             "",
                             "PK\\x03\\x04|\\xd0\\xcf\\x11\\xe0",
-                            "a spreadsheet or a ZIP archive: save each sheet as CSV, or unpack it"),
+                            "a spreadsheet or a ZIP archive: save each sheet as CSV. An archive needs a name that ends with .zip, and cannot be inside another"),
+                    new Signature(
+                            "dump backup",
+                            "[DB][ZG]V[12][\\x00-\\x1f(]",
+                            "a dump or backup of Neo4j, which only Neo4j can read: load it with 'neo4j-admin database load', start Neo4j, and run 'hedgerow import GRAPH bolt://HOST:7687'. If it is one of Hedgerow, use 'hedgerow graph load-dump'"),
                     new Signature("", "BZh[1-9]1AY", "compressed with bzip2" + UNPACK),
                     new Signature("", "\\xfd7zXZ", "compressed with xz" + UNPACK),
                     new Signature("tar tgz", "(?s).{257}ustar[\\x00 ]", "a tar archive: unpack it"),
@@ -85,8 +89,18 @@ public final class ForeignFormats {
                     new Signature("gdf", "nodedef>", "Gephi's GDF" + CONVERT),
                     new Signature(
                             "cyjs",
-                            "\\{\\s*+\"elements\":\\s*+\\{\\s*+\"(?:nodes|edges)\"",
-                            "the JSON of Cytoscape" + CONVERT),
+                            "(?s)\\{.*\"elements\":\\s*+(?:\\{\\s*+\"(?:nodes|edges)\"|\\[\\s*+\\{\\s*+\"(?:data|group)\")|[\\[{].*\\{\\s*+\"data\":\\s*+\\{[^{}]*\"source\":[^{}]*\"target\":|\\[\\s*+\\{[^{}]*\"data\":\\s*+\\{\\s*+\"id\"[^{}]*+}\\s*+(?:}|,\\s*+\"(?:position|group|classes)\")",
+                            "the JSON of Cytoscape: export the network as GraphML"),
+                    new Signature(
+                            "graphson",
+                            "(?s)[\\[{].*(?:\"@type\":\\s*+\"(?:g|tinker):|\"(?:outE|inE)\":\\s*+\\{|\"(?:_outV|outV)\":|\"properties\":\\s*+\\{\\s*+\"[^\"]*+\":\\s*+\\[\\s*+\\{\\s*+\"id\":[^{}]*\"value\":)",
+                            "TinkerPop's GraphSON: write the graph as GraphML, with g.io('graph.xml').write()"),
+                    new Signature(
+                            "jsonld",
+                            "(?s)(?:\\[|\\{(?![^\\n]*+\\n\\{)).*\"@(?:context|graph|id)\"\\s*+:",
+                            "RDF as JSON-LD: convert it to N-Triples, for example with 'rdfpipe -i json-ld -o nt' of RDFLib"),
+                    new Signature(
+                            "rdf owl", "(?s)<.*<rdf:RDF", "RDF as XML: convert it to N-Triples"),
                     new Signature("", "%%MatrixMarket", "a Matrix Market file" + CONVERT));
 
     private ForeignFormats() {}
@@ -127,7 +141,7 @@ public final class ForeignFormats {
         if (!SEVERAL_COLUMNS.matcher(head).lookingAt() || SENTENCE.matcher(head).lookingAt()) {
             throw unsupported(
                     path,
-                    "of an unknown format: if it is a table, give it a name that ends with .csv");
+                    "of an unknown format: if it is a table, give it a name that ends with .csv, or name its separator (--separator)");
         }
     }
 
@@ -140,14 +154,17 @@ public final class ForeignFormats {
         if (rows.size() != 1 || !FileFormat.name(path).endsWith(".json")) {
             return;
         }
-        Map<String, @Nullable Object> only = rows.getFirst();
-        if (only.values().stream()
-                .anyMatch(each ->
-                        each instanceof List<?> list
-                                && !list.isEmpty()
-                                && list.getFirst() instanceof Map)) {
+        if (hasRows(rows.getFirst())) {
             throw document(path);
         }
+    }
+
+    private static boolean hasRows(@Nullable Object value) {
+        return value instanceof Map<?, ?> members
+                ? members.values().stream().anyMatch(ForeignFormats::hasRows)
+                : value instanceof List<?> list
+                        && !list.isEmpty()
+                        && (list.getFirst() instanceof Map || list.getFirst() instanceof List);
     }
 
     static HedgerowException document(Path path) {

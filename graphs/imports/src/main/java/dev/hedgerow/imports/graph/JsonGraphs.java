@@ -5,6 +5,7 @@ import dev.hedgerow.files.JsonObjects;
 import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.files.RowWriter;
+import dev.hedgerow.imports.format.FileFormat;
 import dev.hedgerow.imports.format.ForeignFormats;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -113,7 +114,15 @@ public final class JsonGraphs {
                                     && !(node.get(key) instanceof Long || hasNumbers.get()));
             if (node.containsKey("data") && key.isEmpty()) {
                 throw ForeignFormats.unsupported(
-                        file.path(), "the JSON of Cytoscape: convert it to GraphML, GML or CSV");
+                        file.path(), "the JSON of Cytoscape: export the network as GraphML");
+            }
+            // its relationships can be in a member of any other name
+            if (link.isEmpty()
+                    && !FileFormat.head(file.path())
+                            .matches("(?s).*\"(links|edges)\":\\s*\\[\\s*].*")) {
+                throw file.invalid(
+                        1,
+                        "the JSON has 'nodes', but is without 'links' or 'edges': give its relationships one of these names, as NetworkX's node_link_data does. For nodes alone, write their array to a file, for example with jq .nodes");
             }
             var position = new AtomicLong();
             sink.begin(file)

@@ -40,6 +40,7 @@ final class CellHeartbeat implements AutoCloseable {
     private final Core core;
     private final Fleet fleet;
     private final InstanceId self;
+    private final long started;
     private volatile boolean isClosed;
     private volatile long contact;
     private volatile long findings;
@@ -50,6 +51,7 @@ final class CellHeartbeat implements AutoCloseable {
         this.core = core;
         this.fleet = fleet;
         this.self = self;
+        this.started = core.environment().clock().millis();
         this.contact = core.environment().clock().nanos();
     }
 
@@ -100,6 +102,13 @@ final class CellHeartbeat implements AutoCloseable {
         Gauge.builder("hedgerow.fleet.findings", () -> findings)
                 .description(
                         "In the control cell: differences that the last comparison of registry and cells has left")
+                .strongReference(true)
+                .register(meters);
+        Gauge.builder(
+                        "hedgerow.writes.refused",
+                        () -> core.store().writeFailure().isPresent() ? 1 : 0)
+                .description(
+                        "1 while this node cannot commit: its log has failed or hangs, or its disk is full")
                 .strongReference(true)
                 .register(meters);
         Gauge.builder("hedgerow.cells.silent", () -> silent)
@@ -179,7 +188,11 @@ final class CellHeartbeat implements AutoCloseable {
                                 disk.getUsableSpace(),
                                 disk.getTotalSpace(),
                                 core.queries().bytes()),
-                        configuration));
+                        configuration),
+                Optional.of(started),
+                core.store()
+                        .writeFailure()
+                        .map(failure -> "%.300s".formatted(failure.getMessage())));
     }
 
     private Cell.Member member(Instance instance) {

@@ -31,6 +31,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.cell.CellClient;
+import dev.hedgerow.server.status.Liveness;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.StoreOptions;
 import dev.hedgerow.store.Stores;
@@ -285,9 +286,9 @@ public final class Node implements AutoCloseable {
         return cluster.map(Cluster::lag);
     }
 
-    /** For how long queries have waited without any of them getting a CPU slot. */
-    public Duration queriesStalled() {
-        return queries.load().stalled();
+    /** Does not block. */
+    public Liveness.Vitals vitals() {
+        return new Liveness.Vitals(queries.load().stalled(), store.writeFailure(), lag());
     }
 
     /** See {@link Store#writeFailure}. */

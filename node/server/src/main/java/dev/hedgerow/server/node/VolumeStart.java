@@ -61,6 +61,7 @@ public final class VolumeStart {
                             .formatted(host.id()));
         }
         VolumeHost.Mount mount = host.await();
+        host.renewWhileStarting();
         // the token is that of the machine's first volume
         boolean mayJoin = cell.token().isPresent() && mount.disk().epoch() <= 1;
         try (var _ = NodeFiles.lock(mount.data())) {

@@ -406,7 +406,7 @@ paths:
       description: "Sends a file for an import. An import is a proposal to make a graph of files, as `hedgerow import` does. The node keeps the files for the token until they are loaded, the import is deleted, or half an hour has passed without a request. After that, and after a restart, requests fail with `not_found`, and the caller sends the files again. An import has at most 200 files with 4 GiB together."
       parameters:
         - {name: import, in: path, required: true, description: "An id that the caller chooses: letters, digits and hyphens", schema: {type: string, pattern: "^[A-Za-z0-9-]{1,64}$"}}
-        - {name: file, in: path, required: true, description: "Its name. For a table, the ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst", schema: {type: string, maxLength: 100}}
+        - {name: file, in: path, required: true, description: "Its name. For a table, the ending says the format: csv, jsonl, ndjson, json or parquet, also with .gz or .zst. A .zip archive stands for its files", schema: {type: string, maxLength: 100}}
         - {name: graph, in: query, description: "In a fleet, every request of an import into an existing graph names it, so that the files go to its cell", schema: {type: string}}
       requestBody: {required: true, content: {"application/octet-stream": {schema: {type: string, contentMediaType: "application/octet-stream"}}}}
       responses:
@@ -1961,7 +1961,7 @@ paths:
     get:
       tags: [Node]
       operationId: health
-      description: "Succeeds while the process is running."
+      description: "Fails only if the node needs a restart: after an I/O error of its log, or if its requests make no progress."
       security: []
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/Health"}}}}
@@ -2332,6 +2332,7 @@ components:
         heartbeatAt: {type: string, format: date-time}
         maintainedUntil: {type: string, format: date-time, description: "Until then, its instance is not replaced automatically"}
         replacementBlocked: {type: string, description: "The rule that keeps its silent instance from being replaced"}
+        writeFailure: {type: string, description: "Why it could not commit at its last heartbeat; it then gets no new graphs"}
         lastOperation: {$ref: "#/components/schemas/Operation"}
         token: {type: string, description: "For `hedgerow up --cell-token`, valid once within an hour. Only the first response to the creation contains it."}
     CellMember:
@@ -2887,6 +2888,7 @@ components:
         key: {type: array, items: {type: string}, description: "The columns that identify a row"}
         columns: {type: object, additionalProperties: {$ref: "#/components/schemas/ColumnChoice"}}
         encoding: {type: string, description: "Of a CSV file, such as `windows-1252`; UTF-8 by default"}
+        separator: {type: string, description: "Of the fields of a CSV file: one character, or `tab`; by default, the first line shows it"}
         header: {type: boolean, description: "Whether the first line of a CSV file names its columns; by default, the values show it"}
         dayFirst: {type: boolean, description: "Whether 01/02/2026 is in February; by default, other values must show it"}
         skipBadRows: {type: boolean, description: "Whether rows that cannot be read are left out and counted"}
@@ -3082,7 +3084,7 @@ components:
       type: object
       properties:
         graph: {type: string, description: "A graph that gets the rows"}
-        files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Decisions by the name of the file"}
+        files: {type: object, additionalProperties: {$ref: "#/components/schemas/FileChoice"}, description: "Decisions by the name of the file. Those for a ZIP archive say how its files are written"}
         repeated: {type: string, enum: [FIRST, LAST], default: LAST, description: "Which of several rows with the same key counts"}
         missing: {type: string, enum: [CREATE, SKIP], default: CREATE, description: "What happens to a reference without a node: it is created with its key, or the relationship is left out"}
       additionalProperties: false
@@ -3759,7 +3761,7 @@ components:
       required: [url, events]
       properties:
         url: {type: string, maxLength: 2000}
-        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "review.opened", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
+        events: {type: array, items: {type: string, enum: ["operation.failed", "source.failed", "instance.replaced", "cell.silent", "cell.recovered", "cell.unwritable", "cell.unstable", "replacement.blocked", "backup.overdue", "disk.low", "fleet.differs", "graph.stale", "review.opened", "review.returned", "review.trimmed", "review.merged", "review.closed", "branch.committed"]}}
         graph: {type: string, description: "Default: all graphs; `branch.committed` needs one"}
         branch: {type: string, description: "For `branch.committed`; default: `main`"}
       additionalProperties: false

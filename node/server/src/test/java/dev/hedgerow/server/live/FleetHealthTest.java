@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,10 @@ class FleetHealthTest {
     }
 
     private void heartbeatOfEast(long free) {
+        heartbeatOfEast(free, Optional.empty());
+    }
+
+    private void heartbeatOfEast(long free, Optional<String> writeFailure) {
         Core core = fleet.control().node().core();
         CellRegistry registry = core.cells().registry();
         Cell.Report last = core.store().transact(registry::statuses).get(1).report();
@@ -84,7 +89,11 @@ class FleetHealthTest {
                             tx,
                             1,
                             new Cell.Report(
-                                    last.members(), "", new Cell.Load(0, free, 1L << 40, 0)));
+                                    last.members(),
+                                    "",
+                                    new Cell.Load(0, free, 1L << 40, 0),
+                                    last.started(),
+                                    writeFailure));
                     return last;
                 });
     }
@@ -107,13 +116,26 @@ class FleetHealthTest {
     }
 
     @Test
-    void lowDiskOfACellIsReported() throws Exception {
-        subscribe(fleet.control().token(), "disk.low");
+    void cellWithALowDiskOrWithoutCommitsIsReportedAndGetsNoGraph() throws Exception {
+        subscribe(fleet.control().token(), "disk.low", "cell.unwritable");
         fleet.stop("east");
 
         heartbeatOfEast(7);
 
         assertThat(received.take()).contains("disk.low", "east", "\"freeBytes\":\"7\"");
+
+        heartbeatOfEast(1L << 40, Optional.of("its log failed"));
+
+        assertThat(
+                        fleet.control()
+                                .post(
+                                        "/v1/graphs",
+                                        Map.of("name", "g", "placement", Map.of("cell", "east")))
+                                .body())
+                .contains("it cannot commit (its log failed)");
+        assertThat(fleet.control().get("/v1/cells").body())
+                .contains("\"writeFailure\":\"its log failed\"");
+        assertThat(received.take()).contains("cell.unwritable", "east", "its log failed");
     }
 
     @Test

@@ -2,13 +2,18 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +184,49 @@ class ImportTest {
                                     .code())
                     .isEqualTo("rows_invalid");
             assertThat(uploads(server)).isEmpty();
+        }
+    }
+
+    @Test
+    void archiveStandsForItsFilesWhichGetItsSeparator() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("data/links.txt"));
+            zip.write("source target\na b\nb c\n".getBytes(StandardCharsets.UTF_8));
+            zip.putNextEntry(new ZipEntry("data/towns.jsonl"));
+            zip.write("{\"id\": 1}".getBytes(StandardCharsets.UTF_8));
+        }
+        try (var server = new LiveServer(folder)) {
+            for (int i = 0; i < 2; i++) {
+                assertThat(
+                                server.ask(
+                                                server.token(),
+                                                "PUT",
+                                                IMPORT + "/files/a.zip",
+                                                bytes.toByteArray())
+                                        .status())
+                        .isEqualTo(200);
+            }
+            assertThat(
+                            server.ask(
+                                            server.token(),
+                                            "PUT",
+                                            IMPORT + "/files/b.zip",
+                                            bytes.toByteArray())
+                                    .body())
+                    .contains("rename one");
+            server.post(
+                    IMPORT + "/proposal",
+                    Map.of("files", Map.of("a.zip", Map.of("separator", " "))));
+
+            var counts =
+                    server.post(IMPORT + "/load", Map.of("graph", "g", "create", true))
+                            .json()
+                            .at("/written/counts");
+            assertThat(
+                            Stream.of("Node", "Link", "Town")
+                                    .map(type -> counts.at("/" + type + "/inserted").asInt()))
+                    .containsExactly(3, 2, 1);
         }
     }
 }

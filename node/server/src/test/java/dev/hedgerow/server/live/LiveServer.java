@@ -246,7 +246,7 @@ final class LiveServer implements AutoCloseable {
         var version = new Version("1", "25", "s", environment.clock().instant());
         var status =
                 new StatusRoutes(
-                        new Liveness(environment, () -> node().queriesStalled()),
+                        new Liveness(environment, () -> node().vitals()),
                         () -> List.of(NodeStatus.Check.passed("started")),
                         () -> version,
                         meters,
@@ -521,6 +521,7 @@ final class LiveServer implements AutoCloseable {
         return switch (body) {
             case null -> HttpRequest.BodyPublishers.noBody();
             case String text -> HttpRequest.BodyPublishers.ofString(text);
+            case byte[] bytes -> HttpRequest.BodyPublishers.ofByteArray(bytes);
             default -> HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
         };
     }

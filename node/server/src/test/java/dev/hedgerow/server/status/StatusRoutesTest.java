@@ -18,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -47,7 +46,7 @@ class StatusRoutesTest {
         var version = new Version("1", "25", "rocksdb 1", Instant.EPOCH);
         var routes =
                 new StatusRoutes(
-                        new Liveness(Environment.system(), () -> Duration.ZERO),
+                        new Liveness(Environment.system(), () -> Liveness.Vitals.NONE),
                         () -> List.of(new NodeStatus.Check("store", ok, ok ? "" : "is closed")),
                         () -> {
                             arrived.release();

@@ -1,0 +1,176 @@
+package dev.hedgerow.imports;
+
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
+
+/**
+ * Unpacks a ZIP archive (PKWARE's APPNOTE) of an import.
+ *
+ * <p>A file gets only the last part of its entry's name, so no entry can leave the folder. The
+ * limits count the bytes that come out, not those that the archive declares. The entries are
+ * streamed, because the central directory of a hostile archive does not fit the heap.
+ */
+public final class ZipArchive {
+    /** The most files of an import. */
+    public static final int FILES_MAX = 200;
+
+    /** The most bytes of its files together. */
+    public static final long BYTES_MAX = 4L << 30;
+
+    /** The most characters of a file's name. */
+    public static final int NAME_MAX = 100;
+
+    private static final int ENTRIES_MAX = 10_000;
+    private static final long BYTES_FREE = 256L << 20;
+    private static final int EXPANSION_MAX = 100;
+    private static final int END_BYTES = 22;
+    private static final int COMMENT_MAX = 0xffff;
+
+    /** Hidden files, and the documents that come with published data. */
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("(?is)(.*/)?([._].*|(readme|licen[cs]e|copying|citation)(\\.[^/]*)?)");
+
+    private final Path archive;
+    private final Runnable checkpoint;
+    private final long bytesMax;
+    private final byte[] buffer = new byte[1 << 16];
+    private long bytes;
+
+    private ZipArchive(Path archive, long room, Runnable checkpoint) {
+        this.archive = archive;
+        this.checkpoint = checkpoint;
+        this.bytesMax =
+                Math.min(room, Math.max(BYTES_FREE, EXPANSION_MAX * archive.toFile().length()));
+    }
+
+    /** Spreadsheets are ZIP archives too, so the name decides. */
+    public static boolean isArchive(String name) {
+        return name.toLowerCase(Locale.ROOT).endsWith(".zip");
+    }
+
+    /**
+     * Returns the files, sorted by name. After a failure, the caller deletes the folder.
+     *
+     * @param folder a new one
+     * @param room the most bytes of the files
+     * @param checkpoint called often; an exception ends the work
+     * @throws HedgerowException ROWS_INVALID; LIMIT_EXCEEDED
+     */
+    public static List<Path> unpack(Path archive, Path folder, long room, Runnable checkpoint) {
+        var zip = new ZipArchive(archive, room, checkpoint);
+        try {
+            return zip.unpack(Files.createDirectories(folder));
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
+            throw zip.refused(
+                    Failure.ROWS_INVALID,
+                    "it is damaged, encrypted, or of an unusual kind (%.100s)"
+                            .formatted(e.getMessage()));
+        } catch (IOException e) {
+            throw HedgerowException.ofFile(e, "Cannot unpack " + archive.getFileName());
+        }
+    }
+
+    private List<Path> unpack(Path folder) throws IOException {
+        var files = new ArrayList<Path>();
+        int entries = 0;
+        try (var zip = new ZipInputStream(new BufferedInputStream(Files.newInputStream(archive)))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                String path = entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
+                String name = path.substring(path.lastIndexOf('/') + 1);
+                if (++entries > ENTRIES_MAX) {
+                    throw refused(
+                            Failure.LIMIT_EXCEEDED,
+                            "it has more than %,d entries".formatted(ENTRIES_MAX));
+                }
+                if (path.startsWith("/")
+                        || ("/" + path + "/").contains("/../")
+                        || path.chars().anyMatch(c -> c < ' ' || c == ':')) {
+                    throw refused(
+                            Failure.ROWS_INVALID,
+                            "the name '%.100s' is no path inside it".formatted(path));
+                }
+                if (name.isEmpty() || LEFT_OUT.matcher(path).matches()) {
+                    copy(zip, OutputStream.nullOutputStream());
+                } else {
+                    files.add(write(zip, folder.resolve(name), files.size()));
+                }
+            }
+        }
+        requireEnd(entries);
+        if (files.isEmpty()) {
+            throw refused(Failure.ROWS_INVALID, "it has no files with data");
+        }
+        return files.stream().sorted().toList();
+    }
+
+    private Path write(InputStream content, Path file, int before) throws IOException {
+        String name = String.valueOf(file.getFileName());
+        if (before == FILES_MAX || name.length() > NAME_MAX) {
+            throw refused(
+                    Failure.LIMIT_EXCEEDED,
+                    "an import has at most %d files, with names of at most %d characters"
+                            .formatted(FILES_MAX, NAME_MAX));
+        }
+        if (Files.exists(file)) {
+            throw refused(Failure.ROWS_INVALID, "it has two files with the name " + name);
+        }
+        try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
+            copy(content, out);
+        }
+        return file;
+    }
+
+    private void copy(InputStream content, OutputStream out) throws IOException {
+        for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
+            checkpoint.run();
+            bytes += read;
+            if (bytes > bytesMax) {
+                throw refused(
+                        Failure.LIMIT_EXCEEDED,
+                        "it expands to more than %,d MiB".formatted(bytesMax >> 20));
+            }
+            out.write(buffer, 0, read);
+        }
+    }
+
+    /**
+     * The stream takes a damaged or missing header for the end, but the end record counts the
+     * entries.
+     */
+    private void requireEnd(int entries) throws IOException {
+        String tail;
+        try (InputStream file = Files.newInputStream(archive)) {
+            file.skipNBytes(Math.max(0, Files.size(archive) - END_BYTES - COMMENT_MAX));
+            tail = new String(file.readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+        int end = tail.lastIndexOf("PK\5\6", tail.length() - END_BYTES);
+        int declared = end < 0 ? -1 : tail.charAt(end + 10) | (tail.charAt(end + 11) << 8);
+        // ZIP64 can have the number elsewhere
+        if (declared != entries && declared != 0xffff) {
+            throw new ZipException("entries are missing");
+        }
+    }
+
+    private HedgerowException refused(Failure failure, String reason) {
+        return HedgerowException.of(
+                failure,
+                "Cannot unpack the ZIP archive %s: %s. Unpack it yourself, and import the files that you need"
+                        .formatted(archive.getFileName(), reason));
+    }
+}
