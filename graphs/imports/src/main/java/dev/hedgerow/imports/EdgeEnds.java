@@ -216,13 +216,16 @@ record EdgeEnds(ColumnProfile from, ColumnProfile to) {
         var key = new ColumnProfile(KEY);
         for (TableDraft draft : lone) {
             EdgeEnds ends = draft.ends.orElseThrow();
-            draft.profile.read(row ->
-                    Stream.of(ends.from, ends.to)
-                            .map(end -> row.values().get(end.name()))
-                            .forEach(
-                                    ends.from.hasStrings() || ends.to.hasStrings()
-                                            ? key::addTyped
-                                            : key::add));
+            boolean isTyped = ends.from.hasStrings() || ends.to.hasStrings();
+            draft.profile.read(row -> {
+                for (ColumnProfile end : List.of(ends.from, ends.to)) {
+                    if (isTyped) {
+                        key.addTyped(row.values().get(end.name()));
+                    } else {
+                        key.add(row.values().get(end.name()));
+                    }
+                }
+            });
         }
         var names = new HashSet<>(taken);
         drafts.forEach(each -> names.add(each.type));

@@ -260,7 +260,7 @@ public enum GraphFormat {
             Consumer<String> runner,
             Consumer<String> notes) {
         try {
-            LegacyCypher.current(statement.text(), notes).ifPresent(runner);
+            LegacyCypher.current(statement.text(), notes).forEach(runner);
         } catch (HedgerowException e) {
             if (e.failure().kind().ours()) {
                 throw e;

@@ -239,7 +239,7 @@ final class GraphFormatTest {
                 statements::add,
                 _ -> {});
         String name = statements.getLast().substring("DROP CONSTRAINT ".length());
-        assertThat(statements.getFirst())
+        assertThat(statements.get(1))
                 .isEqualTo(
                         "CREATE CONSTRAINT %s IF NOT EXISTS FOR (n:`A b`) REQUIRE n.id IS UNIQUE",
                         name);
@@ -278,15 +278,22 @@ final class GraphFormatTest {
                     CREATE INDEX ON :`A`(`b`, c) ~ CREATE INDEX _ IF NOT EXISTS FOR (n:`A`) ON (n.`b`, n.c)
                     CREATE EDGE INDEX ON :A(b) ~ CREATE INDEX _ IF NOT EXISTS FOR ()-[n:A]-() ON (n.b)
                     DROP INDEX ON :A(b) ~ DROP INDEX _ IF EXISTS
-                    CREATE INDEX ON :`A` ~ nothing
+                    CREATE INDEX ON :`A` ~ ''
                     CREATE CONSTRAINT ON (u:A) ASSERT EXISTS (u.b) ~ CREATE CONSTRAINT _ IF NOT EXISTS FOR (u:A) REQUIRE u.b IS NOT NULL
-                    CREATE CONSTRAINT ON (u:A) ASSERT u.b, u.c IS UNIQUE ~ CREATE CONSTRAINT _ IF NOT EXISTS FOR (u:A) REQUIRE (u.b, u.c) IS UNIQUE
+                    CREATE CONSTRAINT ON (u:A) ASSERT u.b, u.c IS UNIQUE ~ DROP INDEX _ IF EXISTS; CREATE CONSTRAINT _ IF NOT EXISTS FOR (u:A) REQUIRE (u.b, u.c) IS UNIQUE
                     """)
     void commandOfMemgraphGetsItsPresentForm(String old, String current) {
         assertThat(
-                        LegacyCypher.current(old, _ -> {})
-                                .orElse("nothing")
-                                .replaceFirst("\\w+_\\p{XDigit}{8}", "_"))
+                        String.join("; ", LegacyCypher.current(old, _ -> {}))
+                                .replaceAll("\\w+_\\p{XDigit}{8}", "_"))
                 .isEqualTo(current);
+    }
+
+    @Test
+    void uniquenessOfMemgraphTakesThePlaceOfItsIndex() {
+        assertThat(
+                        LegacyCypher.current(
+                                "CREATE CONSTRAINT ON (u:`A`) ASSERT u.`b` IS UNIQUE", _ -> {}))
+                .startsWith(LegacyCypher.current("DROP INDEX ON :A(b)", _ -> {}).getFirst());
     }
 }

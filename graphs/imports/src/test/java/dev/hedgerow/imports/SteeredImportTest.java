@@ -390,6 +390,7 @@ class SteeredImportTest {
                     head,relation,tail\\na,r,b\\nb,r,c => 'from':'a','to':'b'
                     protein1,protein2,score\\na,b,1\\nb,c,2 => 'from':'a','to':'b'
                     1,2\\n1,3\\n2,3 => 'from':1,'to':2
+                    a,b\\nb,c\\nb,d => 'from':'a','to':'b'
                     src,dst\\n1,x\\n1,x => 'from':'1','to':'x'
                     """)
     void loneTableOfEdgesGetsANodeForEachEnd(String text, String edge) throws IOException {
@@ -431,7 +432,7 @@ class SteeredImportTest {
 
     @Test
     void firstLineWhoseValueRecursIsInDoubt() throws IOException {
-        assertThat(propose(file("a.csv", "Ann,Bob\nBob,Cid\n")).problems())
+        assertThat(propose(file("a.csv", "Ann,Bob,x\nBob,Cid,y\n")).problems())
                 .extracting(RowProblem::kind)
                 .contains(RowProblem.Kind.UNCLEAR_HEADER);
     }

@@ -131,12 +131,14 @@ public enum FileFormat {
     /**
      * Compares the first line with the columns of numbers below it, like Python's {@code
      * csv.Sniffer}. Years and dates can also name columns, and pandas numbers them after an empty
-     * field. A first line of strings is in doubt if one of them is also a value below it.
+     * field. A first line of strings is in doubt if one of them is also a value below it. With two
+     * columns, it is an edge.
      */
     public static FirstLine firstLine(Path path, Dialect dialect) {
         var first = new LinkedHashMap<String, String>();
         var numeric = new HashMap<String, Boolean>();
         var repeated = new HashSet<String>();
+        boolean repeatsLine = false;
         try (RowSource source = CSV.open(path, Set.of(), dialect.withoutHeader())) {
             if (!(source.next().orElse(null) instanceof Row.NodeRow line)) {
                 return FirstLine.HEADER;
@@ -146,6 +148,7 @@ public enum FileFormat {
                             first.put(column, Objects.toString(cell, "").strip()));
             for (int i = 0; i < SAMPLE_ROWS; i++) {
                 if (source.next().orElse(null) instanceof Row.NodeRow row) {
+                    repeatsLine |= row.values().equals(first);
                     row.values()
                             .forEach((column, cell) -> {
                                 if (cell instanceof String text
@@ -172,7 +175,8 @@ public enum FileFormat {
                         .filter(text -> !ColumnProfile.isNullWord(text))
                         .toList();
         if (above.isEmpty() && !repeated.isEmpty()) {
-            return FirstLine.UNCLEAR;
+            // files that were concatenated repeat the whole header
+            return first.size() == 2 && !repeatsLine ? FirstLine.ROW : FirstLine.UNCLEAR;
         }
         if (above.isEmpty() || !above.stream().allMatch(NUMBER_OR_DATE.asMatchPredicate())) {
             return FirstLine.HEADER;

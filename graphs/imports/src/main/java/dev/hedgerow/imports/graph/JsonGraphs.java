@@ -122,7 +122,7 @@ public final class JsonGraphs {
                             .matches("(?s).*\"(links|edges)\":\\s*\\[\\s*].*")) {
                 throw file.invalid(
                         1,
-                        "the JSON has 'nodes', but is without 'links' or 'edges': give its relationships one of these names, as NetworkX's node_link_data does. For nodes alone, write their array to a file, for example with jq .nodes");
+                        "the JSON has 'nodes' without 'links' or 'edges': give its relationships one of these names, as NetworkX's node_link_data does. For nodes alone, write their array to a file, for example with jq .nodes");
             }
             var position = new AtomicLong();
             sink.begin(file)
