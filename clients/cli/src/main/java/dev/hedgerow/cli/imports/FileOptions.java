@@ -1,6 +1,7 @@
 package dev.hedgerow.cli.imports;
 
 import dev.hedgerow.cli.session.UsageErrors;
+import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.imports.InputFile.TableColumn;
@@ -70,7 +71,13 @@ final class FileOptions {
         return isForCsv() || !references.isEmpty() || dateOrder != null || skipBadRows;
     }
 
-    boolean isForCsv() {
+    /** The format of the files, unless they are tables. */
+    Optional<GraphFormat> format(List<InputFile> files) {
+        return GraphFormat.of(files.stream().map(InputFile::path).toList())
+                .filter(each -> !(each.canBeTable() && isForCsv()));
+    }
+
+    private boolean isForCsv() {
         return separator != null || header != null || encoding != null || !columns.isEmpty();
     }
 

@@ -103,7 +103,6 @@ public final class ImportCommand {
             @Mixin DatabaseOptions database,
             @Mixin FileOptions fileOptions)
             throws IOException {
-
         boolean exists = exists(graphAddress);
         database.requireFor(files.getFirst());
         boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
@@ -113,18 +112,12 @@ public final class ImportCommand {
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
-            List<InputFile> inputs =
-                    inputs(
-                            unpacked(expanded(files), folder.path()),
-                            nulls == null ? List.of() : nulls,
-                            mark,
-                            bar);
+            List<String> paths = unpacked(expanded(files), folder.path());
+            List<InputFile> inputs = inputs(paths, nulls == null ? List.of() : nulls, mark, bar);
             var rules = new ImportContext.Rules(yes, sync, missing, Optional.ofNullable(repeated));
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
-            Optional<GraphFormat> format =
-                    GraphFormat.of(inputs.stream().map(InputFile::path).toList())
-                            .filter(each -> !(each.canBeTable() && fileOptions.isForCsv()));
+            Optional<GraphFormat> format = fileOptions.format(inputs);
             return format.isPresent()
                     ? graph(of.apply(inputs), format.get(), exists, hasOptions)
                     : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());

@@ -112,18 +112,7 @@ public final class JsonGraphs {
                             || link.isEmpty()
                             || (link.get(ends.getFirst()) instanceof Long
                                     && !(node.get(key) instanceof Long || hasNumbers.get()));
-            if (node.containsKey("data") && key.isEmpty()) {
-                throw ForeignFormats.unsupported(
-                        file.path(), "the JSON of Cytoscape: export the network as GraphML");
-            }
-            // its relationships can be in a member of any other name
-            if (link.isEmpty()
-                    && !FileFormat.head(file.path())
-                            .matches("(?s).*\"(links|edges)\":\\s*\\[\\s*].*")) {
-                throw file.invalid(
-                        1,
-                        "the JSON has 'nodes' without 'links' or 'edges': give its relationships one of these names, as NetworkX's node_link_data does. For nodes alone, write their array to a file, for example with jq .nodes");
-            }
+            requireLinks(file, node.containsKey("data") && key.isEmpty(), link);
             var position = new AtomicLong();
             sink.begin(file)
                     .rows(
@@ -146,6 +135,22 @@ public final class JsonGraphs {
                                             element.without(ends.getFirst(), ends.getLast()));
                                 }
                             });
+        }
+    }
+
+    private static void requireLinks(
+            GraphFile file, boolean isCytoscape, Map<String, @Nullable Object> link) {
+        if (isCytoscape) {
+            throw ForeignFormats.unsupported(
+                    file.path(), "the JSON of Cytoscape: export the network as GraphML");
+        }
+        // its relationships can be in a member of any other name
+        if (link.isEmpty()
+                && !FileFormat.head(file.path())
+                        .matches("(?s).*\"(links|edges)\":\\s*\\[\\s*].*")) {
+            throw file.invalid(
+                    1,
+                    "the JSON has 'nodes' without 'links' or 'edges': give its relationships one of these names, as NetworkX's node_link_data does. For nodes alone, write their array to a file, for example with jq .nodes");
         }
     }
 
