@@ -316,7 +316,9 @@ final class ReferenceSearch {
             if (draft.isEnd(column.name()) || (named && draft != target)) {
                 return false;
             }
-            return ReferenceNames.isSelf(column.name()) || ReferenceNames.isRole(column.name())
+            boolean isLink =
+                    ReferenceNames.isSelf(column.name()) || ReferenceNames.isRole(column.name());
+            return isLink
                     ? draft == target && copies == matches
                     : (draft == target || isText(column)) && 2 * copies > matches;
         }

@@ -80,7 +80,7 @@ class ImportTest {
         write("orders.csv", "order_id,customer_id,total", "1,C2,1.50", "2,C2,2.50");
         Result changed = run("import", "shop", "customers.csv", "orders.csv", "--yes");
         assertThat(changed.code()).as(changed.err()).isZero();
-        assertThat(changed.out()).contains("add Customer.vip: Bool?", "name: Ann → Anna");
+        assertThat(changed.out()).contains("add Customer.vip: Bool?", "name: \"Ann\" → \"Anna\"");
         assertThat(rows(REFERENCES)).hasToString("[[1, C2], [2, C2], [3, C9]]");
 
         Result synced = run("import", "shop", "customers.csv", "orders.csv", "--sync", "--yes");
