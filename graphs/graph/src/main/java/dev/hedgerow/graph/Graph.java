@@ -1,5 +1,6 @@
 package dev.hedgerow.graph;
 
+import dev.hedgerow.graph.branch.DroppedBranches;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
@@ -302,9 +303,8 @@ public final class Graph {
                 .store()
                 .transact(tx -> {
                     branches.delete(tx, name);
-                    return name;
-                });
-        branches.purgeDeletedBranches();
+                    return name; });
+ purgeDeletedBranches();
     }
 
     /**
@@ -341,9 +341,9 @@ public final class Graph {
         return new Tags(graphContext).delete(tx, name);
     }
 
-    /** Removes the remaining rows of deleted branches. */
+    /** Hands the rows of deleted branches to garbage collection, also after a crash. */
     public void purgeDeletedBranches() {
-        branches.purgeDeletedBranches();
+        DroppedBranches.purge(graphContext.store(), id());
     }
 
     /** Previews a merge without resolutions, with its first changes and conflicts. */

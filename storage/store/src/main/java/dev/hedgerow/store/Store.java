@@ -1,5 +1,6 @@
 package dev.hedgerow.store;
 
+import dev.hedgerow.store.version.DiscardFilter;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
@@ -353,8 +354,23 @@ public interface Store extends AutoCloseable {
      * @param value empty for a tombstone
      * @param commit the transaction that made it visible; later than the stamp for a row of a bulk
      *     load
+     * @param keptUpTo of a tombstone from {@link Transaction#discard}; otherwise MAX
      */
-    record Version(Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
+    record Version(Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value, CommitTimestamp keptUpTo) {
+        public Version(Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
+            this(key, stamp, commit, value, CommitTimestamp.MAX);
+        }
+
+        /** Whether it is a tombstone that discards all versions of its key. */
+        public boolean keepsNothing() {
+            return keptUpTo.equals(CommitTimestamp.ZERO);
+        }
+
+        /** Omits the discarded versions from a {@linkplain Versions#scan scan}, as a copy should. */
+        public static Iterable<Version> withoutDiscarded(Iterable<Version> scan) {
+            return DiscardFilter.apply(scan);
+        }
+
         /** The same version with another value, for {@link Transaction#rewrite}. */
         public Version with(Optional<byte[]> next) {
             return new Version(key, stamp, commit, next);

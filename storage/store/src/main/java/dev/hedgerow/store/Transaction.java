@@ -47,6 +47,16 @@ public interface Transaction extends Reader {
 
     void delete(Key key);
 
+    /**
+     * Deletes a key, and gives up its versions after a timestamp, whatever the retention and the
+     * protections are. Garbage collection removes them once no snapshot of all keys from before this
+     * commit is open, and refuses such snapshots from then on. A snapshot of a range does not keep
+     * them, so the caller must make sure that no later reader asks for the key at those timestamps.
+     *
+     * @param keptUpTo ZERO to give up all versions
+     */
+    void discard(Key key, CommitTimestamp keptUpTo);
+
     /** Deletes all entries of the range. The range counts as read. */
     void deleteRange(KeyRange range);
 

@@ -70,6 +70,8 @@ public final class CompactGraph implements OperationType<CompactGraph.Request> {
 
     /** Vectors become garbage only when the versions with their texts are gone. */
     private List<InstanceId> compact(GraphId graph, Steps steps) {
+        // a crash can have interrupted the deletion of a branch
+        graphs.open(graph).purgeDeletedBranches();
         List<InstanceId> skipped =
                 store.versions().compact(Graphs.keys(graph), Erase.waiting(steps));
         long swept =

@@ -125,6 +125,7 @@ public final class BranchRetention {
             Transaction tx, GraphId graph, BranchRecord branch, List<BranchRecord> successors) {
         long number = branch.number();
         var own = new BranchKeys(graph, number);
+        DroppedBranches.add(tx, graph, number, successors.stream().findFirst().map(BranchRecord::number));
         var related = new TreeSet<>(numbers(tx, own.referrers()));
         related.addAll(numbers(tx, own.merges()));
         branch.ancestors().forEach(each -> related.add(each.branch()));
@@ -143,7 +144,7 @@ public final class BranchRetention {
         }
         tx.unprotect(own.all());
         tx.delete(GraphKeys.detachedBranch(graph, number));
-        tx.put(GraphKeys.deletedBranch(graph, number), Tuple.of());
+        
         return predecessors;
     }
 

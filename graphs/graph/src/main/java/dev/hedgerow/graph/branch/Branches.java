@@ -297,28 +297,6 @@ public final class Branches {
         BranchRetention.release(tx, graphContext.id(), branch);
     }
 
-    /** Removes the remaining rows of dropped branches, also after a crash. */
-    public void purgeDeletedBranches() {
-        List<Entry> dropped;
-        do {
-            try (var now = graphContext.store().snapshot()) {
-                KeyRange all = GraphKeys.deletedBranch(graphContext.id());
-                dropped = now.scan(all, Reader.PAGE, Direction.ASCENDING);
-            }
-            dropped.forEach(entry -> purge(entry.key().tuple().number(2)));
-        } while (dropped.size() == Reader.PAGE);
-    }
-
-    private void purge(long number) {
-        RangeCleaner.all(graphContext.store(), new BranchKeys(graphContext.id(), number).all());
-        graphContext
-                .store()
-                .transact(tx -> {
-                    tx.delete(GraphKeys.deletedBranch(graphContext.id(), number));
-                    return number;
-                });
-    }
-
     private static BranchRecord decode(Entry entry) {
         return BranchRecord.decode(entry.key().tuple().string(2), entry.tuple());
     }

@@ -132,6 +132,15 @@ public final class GraphKeys {
         return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bd"));
     }
 
+    /** Records that a dropped branch is read only through the history of another one. */
+    public static Key heldBranch(GraphId graph, long holder, long branch) {
+        return GRAPH.key(graph.value(), "bm", holder, branch);
+    }
+
+    public static KeyRange heldBranches(GraphId graph, long holder) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bm", holder));
+    }
+
     /** The location of the idempotency keys of the graph's writes. */
     static Key tokens(GraphId graph) {
         return GRAPH.key(graph.value(), "t");

@@ -1,5 +1,6 @@
 package dev.hedgerow.store.commit;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.version.VersionEdit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,16 @@ public sealed interface Change {
     /** A new value. */
     record Put(byte[] value) implements Change {}
 
-    record Delete() implements Change {}
+    /**
+     * A tombstone.
+     *
+     * @param keptUpTo see {@link dev.hedgerow.store.Transaction#discard}; MAX to keep all versions
+     */
+    record Delete(CommitTimestamp keptUpTo) implements Change {
+        public Delete() {
+            this(CommitTimestamp.MAX);
+        }
+    }
 
     /** Changes of stored versions, as a sequence of encoded {@link VersionEdit}s. */
     record Edit(List<byte[]> edits) implements Change {}

@@ -166,7 +166,7 @@ public final class EntryBuilder {
     private byte[] stored(Key key, Change change, CommitTimestamp commitTimestamp) {
         return switch (change) {
             case Change.Put(byte[] value) -> StorageFormat.value(value);
-            case Change.Delete _ -> StorageFormat.DELETED;
+            case Change.Delete(var keptUpTo) -> StorageFormat.deleted(keptUpTo);
             case Change.Edit(List<byte[]> edits) -> VersionEdit.stored(edits);
             case Change.PutStamped(byte[] value, int[] offsets) ->
                     StorageFormat.value(filled(value, offsets, commitTimestamp));

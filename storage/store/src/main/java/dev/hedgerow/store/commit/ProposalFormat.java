@@ -1,5 +1,6 @@
 package dev.hedgerow.store.commit;
 
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.commit.Proposal.StampedPut;
 import dev.hedgerow.store.log.EntryLog.Versioned;
@@ -24,6 +25,7 @@ public final class ProposalFormat {
     private static final int LIMITED = 6;
 
     private static final int EDIT = 7;
+    private static final int DISCARD = 8;
 
     // the phases
     private static final int COMMIT = 0;
@@ -82,7 +84,8 @@ public final class ProposalFormat {
     private static void change(MessageWriter out, Change change) {
         switch (change) {
             case Change.Put(byte[] value) -> out.number(PUT).bytes(value);
-            case Change.Delete _ -> out.number(DELETE);
+            case Change.Delete(var keptUpTo) when keptUpTo.equals(CommitTimestamp.MAX) -> out.number(DELETE);
+            case Change.Delete(var keptUpTo) -> out.number(DISCARD).stamp(keptUpTo);
             case Change.Edit(List<byte[]> edits) ->
                     out.number(EDIT).all(edits, MessageWriter::bytes);
             case Change.PutStamped(byte[] value, int[] offsets) ->
@@ -143,6 +146,7 @@ public final class ProposalFormat {
         return switch (kind) {
             case PUT -> new Change.Put(in.bytes());
             case DELETE -> new Change.Delete();
+            case DISCARD -> new Change.Delete(in.stamp());
             case EDIT -> new Change.Edit(in.all(MessageReader::bytes));
             case PUT_STAMPED -> new Change.PutStamped(in.bytes(), offsets(in));
             case LIMITED -> {

@@ -136,6 +136,11 @@ public final class TransactionAttempt implements Transaction, AutoCloseable {
     }
 
     @Override
+    public void discard(Key key, CommitTimestamp keptUpTo) {
+        change(key, new Change.Delete(keptUpTo), Long.BYTES);
+    }
+
+    @Override
     public void deleteRange(KeyRange range) {
         for (Entry entry : stream(range)) {
             delete(entry.key());

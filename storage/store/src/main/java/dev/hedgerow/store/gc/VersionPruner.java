@@ -1,5 +1,6 @@
 package dev.hedgerow.store.gc;
 
+import java.util.function.Predicate;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -16,10 +17,15 @@ final class VersionPruner {
 
     private final BulkLoadRegistry bulkLoadRegistry;
     private final Batch garbage;
+    private final Predicate<CommitTimestamp> releasesDiscarded;
     private int pinned;
 
-    VersionPruner(Storage.Cursor at, BulkLoadRegistry bulkLoadRegistry, Batch garbage) {
+    /**
+     * @param releasesDiscarded whether what a tombstone of this commit discards can go
+     */
+    VersionPruner(Storage.Cursor at, BulkLoadRegistry bulkLoadRegistry, Batch garbage, Predicate<CommitTimestamp> releasesDiscarded) {
         this.at = at;
+        this.releasesDiscarded = releasesDiscarded;
 
         this.bulkLoadRegistry = bulkLoadRegistry;
         this.garbage = garbage;
@@ -39,6 +45,7 @@ final class VersionPruner {
             skipAbove(first, retainedVersions.horizon());
         }
         CommitTimestamp newer = CommitTimestamp.MAX;
+        CommitTimestamp keptUpTo = CommitTimestamp.MAX;
         var deletions = new ArrayList<byte[]>();
         while (at.valid() && StorageFormat.sameKey(at.key(), first)) {
             if (garbage.size() >= max) {
@@ -53,13 +60,18 @@ final class VersionPruner {
                 at.next();
                 continue;
             }
-            boolean isNeeded = retainedVersions.needs(version, newer);
-            boolean isPinned = !isNeeded && retainedVersions.pins(version, newer);
+            boolean isDiscarded = version.isAfter(keptUpTo);
+            boolean isNeeded = !isDiscarded && retainedVersions.needs(version, newer);
+            boolean isPinned = !isDiscarded && !isNeeded && retainedVersions.pins(version, newer);
+            boolean discards = newer.equals(CommitTimestamp.MAX) && discards(kind, version);
+            if (discards) {
+                keptUpTo = StorageFormat.keptUpTo(at.value());
+            }
             pinned += isPinned ? 1 : 0;
             if (!isNeeded && !isPinned) {
                 garbage.delete(here);
             } else if (StorageFormat.isDeleted(kind)
-                    && !version.isAfter(retainedVersions.horizon())) {
+                    && (discards || !version.isAfter(retainedVersions.horizon()))) {
                 deletions.add(here);
             } else {
                 deletions.clear();
@@ -70,6 +82,13 @@ final class VersionPruner {
         // a tombstone without older versions hides nothing
         deletions.forEach(garbage::delete);
         return true;
+    }
+
+    /** Whether the version at the cursor is a tombstone whose discarded versions can go now. */
+    private boolean discards(byte kind, CommitTimestamp version) {
+        return StorageFormat.isDeleted(kind)
+                && !StorageFormat.keptUpTo(at.value()).equals(CommitTimestamp.MAX)
+                && releasesDiscarded.test(version);
     }
 
     /** The number of versions that were kept only for open snapshots. */

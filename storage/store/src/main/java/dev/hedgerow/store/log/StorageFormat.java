@@ -92,6 +92,20 @@ public final class StorageFormat {
         return stored(VALUE, payload);
     }
 
+    /** A tombstone. Unless it keeps all older versions, the timestamp follows its first byte. */
+    public static byte[] deleted(CommitTimestamp keptUpTo) {
+        return keptUpTo.equals(CommitTimestamp.MAX)
+                ? DELETED
+                : ByteBuffer.allocate(1 + Long.BYTES).put(DELETED).putLong(keptUpTo.value()).array();
+    }
+
+    /** The timestamp after which a tombstone discards older versions; otherwise MAX. */
+    public static CommitTimestamp keptUpTo(byte[] stored) {
+        return stored[0] == DELETED[0] && stored.length > 1
+                ? new CommitTimestamp((long) LONGS.get(stored, 1))
+                : CommitTimestamp.MAX;
+    }
+
     /** A value that becomes visible with its load. */
     public static byte[] loaded(byte[] payload) {
         return stored(LOADED, payload);

@@ -82,14 +82,16 @@ final class ExtentExport implements Transfers.Export {
         void add(Key first, Iterable<Store.Version> versions) {
             boolean hasHistory = extents.stream().anyMatch(each -> each.scope().contains(first));
             Store.Version newer = null;
-            for (Store.Version each : versions) {
+            for (Store.Version each : Store.Version.withoutDiscarded(versions)) {
                 // the transaction that publishes a load can overwrite its rows
                 boolean isShadowed =
                         newer != null
                                 && newer.key().equals(each.key())
                                 && (!hasHistory || newer.commit().equals(each.commit()));
                 newer = each;
-                if (!isShadowed && each.commit().isAfter(since)) {
+                // only a later pass has to delete what an earlier one has copied
+                boolean isVoid = each.keepsNothing() && since.equals(CommitTimestamp.ZERO);
+                if (!isShadowed && !isVoid && each.commit().isAfter(since)) {
                     page.add(each);
                     bytes +=
                             (long) OVERHEAD

@@ -31,7 +31,7 @@ final class PageFormat {
                                                 .bytes(
                                                         each.value()
                                                                 .map(StorageFormat::value)
-                                                                .orElse(StorageFormat.DELETED)))
+                                                                .orElseGet(() -> StorageFormat.deleted(each.keptUpTo()))))
                         .message();
         return ByteBuffer.wrap(page).putInt(0, checksum(page)).array();
     }

@@ -57,6 +57,19 @@ public final class Horizon {
         return !highest.get().isAfter(at);
     }
 
+    /**
+     * Whether garbage collection may remove the versions that a commit has discarded: no reader of
+     * all keys is older, and none can begin. One thread calls it at a time.
+     */
+    public boolean releaseDiscarded(CommitTimestamp commit) {
+        return !commit.isAfter(pins.advanceFloor(commit));
+    }
+
+    /** Whether discarded versions of the timestamp can be gone. The caller has pinned it. */
+    boolean lacksDiscarded(CommitTimestamp at) {
+        return pins.isBelowFloor(at);
+    }
+
     void pin(RangeAt read) {
         rangePins.merge(read, 1, Integer::sum);
     }

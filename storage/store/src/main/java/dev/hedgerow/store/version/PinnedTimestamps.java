@@ -22,11 +22,15 @@ public final class PinnedTimestamps {
     public boolean tryPin(CommitTimestamp at) {
         pin(at);
         // the order matters: garbage collection advances the floor first and then reads the pins
-        if (givenUp.isAfter(at)) {
+        if (isBelowFloor(at)) {
             unpin(at);
             return false;
         }
         return true;
+    }
+
+    boolean isBelowFloor(CommitTimestamp at) {
+        return givenUp.isAfter(at);
     }
 
     /**

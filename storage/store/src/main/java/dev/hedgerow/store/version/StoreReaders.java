@@ -66,7 +66,7 @@ public final class StoreReaders {
         while (true) {
             CommitTimestamp at = visible.get();
             horizon.pin(at);
-            if (horizon.holds(at)) {
+            if (horizon.holds(at) && !horizon.lacksDiscarded(at)) {
                 return at;
             }
             horizon.unpin(at);
@@ -85,6 +85,9 @@ public final class StoreReaders {
      * @throws dev.hedgerow.kernel.HedgerowException HISTORY_GONE if it is no longer readable
      */
     public VersionedReader at(RangeAt read) {
+        if (read.keys().equals(KeyRange.ALL)) {
+            return at(read.at());
+        }
         horizon.pin(read);
         return checked(read, () -> horizon.unpin(read));
     }
@@ -92,10 +95,9 @@ public final class StoreReaders {
     private VersionedReader checked(RangeAt read, Runnable unpin) {
         CommitTimestamp at = read.at();
         try {
-            boolean isRecent =
-                    horizon.holds(at)
-                            && (read.keys().equals(KeyRange.ALL) || !horizon.needsScope(at));
-            if (!isRecent && !isReadable(read)) {
+            boolean isAll = read.keys().equals(KeyRange.ALL);
+            boolean isRecent = horizon.holds(at) && (isAll || !horizon.needsScope(at));
+            if ((isAll && horizon.lacksDiscarded(at)) || (!isRecent && !isReadable(read))) {
                 throw ProtectedTimestamps.expired(at);
             }
         } catch (RuntimeException | Error e) {

@@ -138,7 +138,8 @@ public final class VersionScan {
                                         Objects.requireNonNull(loads.commit(at)),
                                         StorageFormat.isDeleted(stored)
                                                 ? Optional.empty()
-                                                : Optional.of(StorageFormat.payload(stored))));
+                                                : Optional.of(StorageFormat.payload(stored)),
+ StorageFormat.keptUpTo(stored)));
                     }
                     at.next();
                 }

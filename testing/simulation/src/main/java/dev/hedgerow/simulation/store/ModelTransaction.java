@@ -146,6 +146,11 @@ final class ModelTransaction implements Transaction {
     public void unprotect(KeyRange names) {}
 
     @Override
+    public void discard(Key key, CommitTimestamp keptUpTo) {
+        throw new UnsupportedOperationException("the history of the model is immutable");
+    }
+
+    @Override
     public void erase(Key key, CommitTimestamp upTo) {
         throw new UnsupportedOperationException("the history of the model is immutable");
     }

@@ -1,0 +1,126 @@
+package dev.hedgerow.graph.branch;
+
+import dev.hedgerow.graph.storage.BranchKeys;
+import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Reader.Entry;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import dev.hedgerow.store.Tuple;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Frees the space of the branches that {@link BranchRetention} has dropped (decision 0115).
+ *
+ * <p>No view, tag or merge reads a dropped branch. Only the history of a value follows a merge into
+ * it, from its one successor, the <em>holder</em>, and reads it as of that merge. So its versions
+ * after the last merge are {@linkplain Transaction#discard discarded}, and all of them if it has no
+ * holder. The others are history of the graph, like those of any deleted row. When a holder is
+ * dropped in turn, the branches that it holds keep no more than it does.
+ *
+ * <p>A running reader is safe, because it has a snapshot from before the deletion.
+ */
+public final class DroppedBranches {
+    private static final int BATCH = 2_000;
+
+    private DroppedBranches() {}
+
+    /** Queues a branch in the transaction that drops it. */
+    static void add(Transaction tx, GraphId graph, long number, Optional<Long> holder) {
+        // every merge writes the row of the successor, which can be a write of this transaction
+        CommitTimestamp keptUpTo =
+                holder.flatMap(each -> tx.get(new BranchKeys(graph, number).successor(each)))
+                        .map(row -> row.stamp().min(tx.stamp()))
+                        .orElse(CommitTimestamp.ZERO);
+        holder.filter(each -> each != BranchRecord.MAIN)
+                .ifPresent(each -> tx.put(GraphKeys.heldBranch(graph, each, number), Tuple.of(keptUpTo)));
+        tx.put(GraphKeys.deletedBranch(graph, number), Tuple.of(keptUpTo));
+    }
+
+    /** Works off the queue in small transactions. Can be repeated, and run concurrently. */
+    public static void purge(Store store, GraphId graph) {
+        for (List<Entry> queue = queue(store, graph); !queue.isEmpty(); queue = queue(store, graph)) {
+            for (Entry dropped : queue) {
+                long number = dropped.key().tuple().number(2);
+                CommitTimestamp keptUpTo = keptUpTo(dropped);
+                discard(store, new BranchKeys(graph, number).all(), keptUpTo);
+                queueHeld(store, graph, number, keptUpTo);
+                store.transact(tx -> {
+                    // the purge of its holder can have queued it again
+                    tx.get(dropped.key())
+                            .filter(row -> keptUpTo(row).equals(keptUpTo))
+                            .ifPresent(row -> tx.delete(row.key()));
+                    return number;
+                });
+            }
+        }
+    }
+
+    private static List<Entry> queue(Store store, GraphId graph) {
+        try (var now = store.snapshot()) {
+            return now.scan(GraphKeys.deletedBranch(graph), Reader.PAGE, Reader.Direction.ASCENDING);
+        }
+    }
+
+    /** A row without a timestamp is from a build that kept all versions. */
+    private static CommitTimestamp keptUpTo(Entry row) {
+        return row.tuple().size() == 0 ? CommitTimestamp.MAX : row.tuple().stamp(0);
+    }
+
+    private static void queueHeld(Store store, GraphId graph, long holder, CommitTimestamp keptUpTo) {
+        try (var now = store.snapshot()) {
+            for (Entry held : now.stream(GraphKeys.heldBranches(graph, holder))) {
+                if (keptUpTo(held).isAfter(keptUpTo)) {
+                    store.transact(tx -> lower(tx, graph, held.key(), keptUpTo));
+                }
+            }
+        }
+    }
+
+    private static boolean lower(Transaction tx, GraphId graph, Key held, CommitTimestamp keptUpTo) {
+        if (tx.get(held).filter(row -> keptUpTo(row).isAfter(keptUpTo)).isEmpty()) {
+            return false;
+        }
+        tx.put(GraphKeys.deletedBranch(graph, held.tuple().number(3)), Tuple.of(keptUpTo));
+        if (keptUpTo.equals(CommitTimestamp.ZERO)) {
+            tx.delete(held);
+        } else {
+            tx.put(held, Tuple.of(keptUpTo));
+        }
+        return true;
+    }
+
+    /** It scans versions, because keys that are deleted already can have some to discard. */
+    private static void discard(Store store, KeyRange rows, CommitTimestamp keptUpTo) {
+        store.catchUp();
+        var batch = new ArrayList<Key>();
+        Key previous = null;
+        for (Store.Version each : store.versions().scan(rows, CommitTimestamp.MAX)) {
+            if (!each.key().equals(previous) && (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo))) {
+                batch.add(each.key());
+            }
+            previous = each.key();
+            if (batch.size() == BATCH) {
+                flush(store, batch, keptUpTo);
+            }
+        }
+        flush(store, batch, keptUpTo);
+    }
+
+    private static void flush(Store store, List<Key> batch, CommitTimestamp keptUpTo) {
+        if (!batch.isEmpty()) {
+            store.transact(tx -> {
+                batch.forEach(key -> tx.discard(key, keptUpTo));
+                return keptUpTo;
+            });
+            batch.clear();
+        }
+    }
+}
