@@ -87,6 +87,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "No scheduled backup has succeeded for three intervals. `hedgerow operation list` shows why."}
+      - alert: HedgerowBackupCheckFails
+        expr: hedgerow_backup_checks_failing > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "An archived backup cannot be read. `hedgerow doctor` shows why. Create a backup, and check it."}
       - alert: HedgerowWebhookFails
         expr: rate(hedgerow_webhook_failures_total[15m]) > 0
         for: 30m

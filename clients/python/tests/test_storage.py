@@ -46,6 +46,8 @@ def test_graph_hibernates_and_returns_from_its_backup(shop: hedgerow.Graph) -> N
     with hedgerow.connect() as client:
         assert client.back_up_cell().wait().output["backup"] == client.backups()[0].id
         assert client.backups(shop.name)[0].id == made
+        assert shop.check_backup(made).wait().output["backup"] == made
+        assert client.check_cell_backup().wait().output["chunks"] > 0
         copy = client.restore_backup(shop.name, backup=made, name=shop.name + "-restored")
         assert copy.info().commit == shop.info().commit
         with pytest.raises(hedgerow.NotFoundError, match="earlier time"):

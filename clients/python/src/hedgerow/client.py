@@ -81,6 +81,12 @@ class Client:
         call = Call("POST", path("backups"), key=key or new_key())
         return operation_of(self._transport, self._transport.json(call))
 
+    def check_cell_backup(self, backup: str | None = None, *, key: str | None = None) -> Operation:
+        """Reads an archived backup of the server's cell completely, by default the newest."""
+        body = {"backup": backup} if backup else {}
+        call = Call("POST", path("backups", "check"), body=body, key=key or new_key())
+        return operation_of(self._transport, self._transport.json(call))
+
     def backups(self, graph: str | None = None) -> list[ArchivedBackup]:
         """The archived backups of a graph's name, or of the server's cell, newest first."""
         found = self._transport.json(Call("GET", path("backups"), {"graph": graph}))

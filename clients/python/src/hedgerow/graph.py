@@ -785,6 +785,11 @@ class Graph:
         """Backs the graph up to the archive location, incrementally."""
         return operation_of(self._transport, self._post("backup", None, key))
 
+    def check_backup(self, backup: str | None = None, *, key: str | None = None) -> Operation:
+        """Reads an archived backup of the graph completely, by default the newest."""
+        body = _given({"backup": backup})
+        return operation_of(self._transport, self._post("backup/check", body, key))
+
     def erase(self, type: str, *node_key: str | int, key: str | None = None) -> Operation:
         """Erases a node and its edges from all history and files. The output is a report."""
         body = {"type": type, "key": [str(part) for part in node_key]}

@@ -233,6 +233,13 @@ public final class Graphs {
         return transport.call(ArchiveEndpoints.LIST_BACKUPS, new ListBackupsRequest(name));
     }
 
+    /** Starts to read an archived backup completely: of a graph, or else of the node's cell. */
+    public Operation checkBackup(Optional<String> graph, Optional<String> backup) {
+        return graph.isPresent()
+                ? transport.call(ArchiveEndpoints.CHECK_GRAPH_BACKUP, new ArchiveEndpoints.CheckGraphBackupRequest(graph.get(), new Graph.CheckBackup(backup)))
+                : transport.call(ArchiveEndpoints.CHECK_CELL_BACKUP, new Graph.CheckBackup(backup));
+    }
+
     /** Creates a graph from a backup. */
     public Graph restoreBackup(Graph.RestoreBackup request) {
         return transport.call(ArchiveEndpoints.RESTORE_BACKUP, request);

@@ -27,19 +27,20 @@ public record Egress(
      * Where the node keeps hibernated graphs and backups, and when it writes them.
      *
      * @param allowed only the address
+     * @param checkInterval between the checks of the cell's newest backup
      * @param kept how long a backup stays, unless it is the last
      */
     public record Archive(
             Optional<String> address,
             AllowedLocations allowed,
             Optional<Duration> hibernateAfter,
-            Optional<Duration> backupInterval,
+            Optional<Duration> backupInterval, Optional<Duration> checkInterval,
             Duration kept,
             ArchiveKeys keys,
             boolean isReadOnly) {
         /** For a restored copy, whose original still needs these archives. */
         public Archive readOnly() {
-            return new Archive(address, allowed, hibernateAfter, backupInterval, kept, keys, true);
+            return new Archive(address, allowed, hibernateAfter, backupInterval, checkInterval, kept, keys, true);
         }
 
         /** A directory below the address; fails with WRONG_STATE if there is none. */

@@ -53,6 +53,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
      * Numbers of graphs, and the first of each kind.
      *
      * @param failed placed in the cell, but not on its volume, or hibernated and unreadable
+     * @param absent those of the failed graphs that the volume lacks
      * @param unplaced on the volume, but not placed in the cell
      * @param problems what an operator has to repair
      */
@@ -60,8 +61,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
             String cell,
             String instance,
             int updated,
-            int failed,
-            int unplaced,
+            int failed, int absent, int unplaced,
             List<String> updatedGraphs,
             List<String> failedGraphs,
             List<String> unplacedGraphs,
@@ -138,8 +138,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                                                 String.join(". ", report.problems()))));
         if (!report.problems().isEmpty()) {
             throw HedgerowException.of(
-                    Failure.CORRUPT,
-                    "%s serves %d graphs of the cell %s. %s"
+                    report.absent() > 0 ? Failure.CORRUPT : Failure.PRECONDITION_FAILED, "%s serves %d graphs of the cell %s. %s"
                             .formatted(
                                     to,
                                     report.updated(),
@@ -218,8 +217,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                 request.cellName(),
                 request.to(),
                 updated.size(),
-                failed.size(),
-                stored.size(),
+                failed.size(), absent.size(), stored.size(),
                 first(updated),
                 first(failed),
                 first(stored),

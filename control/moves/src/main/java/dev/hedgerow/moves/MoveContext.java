@@ -125,8 +125,9 @@ record MoveContext(
         return row.graphs().stream().map(cargo::extent).toList();
     }
 
+    /** The next step of a retained copy deletes it, so a wrong clock must not make it older. */
     boolean isOlder(Custody row, Duration age) {
-        return !row.since().plus(age).isAfter(store.time());
+        return !row.since().plus(age).isAfter(row.state() == State.RETAINED ? store.expiryTime() : store.time());
     }
 
     void reached(Moves.Step step) {

@@ -149,6 +149,7 @@ class MergeModelTest {
         private final List<String> story = new ArrayList<>();
         private final Set<String> seen = new HashSet<>();
         private final boolean evolves;
+ private final boolean forgets;
         private int versions;
         private int merged;
         private int refused;
@@ -166,15 +167,15 @@ class MergeModelTest {
             this.random = random;
             this.context = context;
             evolves = random.nextInt(3) > 0;
+ forgets = random.nextBoolean();
             var environment = Environment.system();
             graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
             graph =
                     graphs.create(
                             new CreateGraph("t", "g", ModelSchema.FIRST.text(), "g.pg", "ann"));
             store.transact(tx -> {
-                Store.Scope.find(tx, graph.keys())
-                        .orElseThrow()
-                        .retain(tx, Optional.of(Duration.ZERO));
+                var retention = Optional.of(Duration.ZERO).filter(_ -> forgets);
+                Store.Scope.find(tx, graph.keys()).orElseThrow().retain(tx, retention);
                 return graph;
             });
             var operations = new Operations(store, environment);
@@ -195,7 +196,7 @@ class MergeModelTest {
         }
 
         void play() {
-            boolean forgets = random.nextBoolean();
+            
             try {
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
@@ -215,12 +216,13 @@ class MergeModelTest {
                         case 24, 25, 26 -> change(branch, head(branch).schema().changed(random));
                         case 27 -> restore(branch);
                         case 6 -> release(branch);
-                        case 7 -> collect(forgets);
+                        case 7 -> collect();
                         case 8, 9, 10, 11, 12, 13, 14, 15 -> merge(one(), branch);
                         default -> write(branch, Optional.empty());
                     }
                 }
-                heads.keySet().forEach(this::check);
+                collect();
+heads.keySet().forEach(this::check);
                 heads.keySet().forEach(this::checkHistory);
                 tags.forEach(this::checkTag);
                 checkCopies();
@@ -237,12 +239,12 @@ class MergeModelTest {
             return Objects.requireNonNull(heads.get(branch));
         }
 
-        private void collect(boolean forgets) {
+        /** With the whole history, it removes only what deleted branches have discarded. */
+private void collect() {
             if (forgets) {
                 story.add("the retention passes");
                 var _ = store.collect();
-                collected = true;
-            }
+                collected = true; } else { var _ = store.versions().compact(graph.keys(), _ -> {}); }
         }
 
         private void fork(String name, String from) {

@@ -71,6 +71,21 @@ public interface ArchiveEndpoints {
                     .at(Site.NODE);
 
     /**
+     * Starts an operation that reads an archived backup of the graph completely, and verifies its
+     * checksums. Its output has {@code backup}, {@code chunks} and {@code bytes}.
+     */
+    Endpoint<CheckGraphBackupRequest, Operation> CHECK_GRAPH_BACKUP =
+            Endpoint.post("/v1/graphs/{graph}/backup/check", CheckGraphBackupRequest.class, Operation.class).withStatus(202);
+
+    record CheckGraphBackupRequest(String graph, Graph.CheckBackup body) {}
+
+    /** The same check for a backup of this node's cell. */
+    Endpoint<Graph.CheckBackup, Operation> CHECK_CELL_BACKUP =
+            Endpoint.post("/v1/backups/check", Graph.CheckBackup.class, Operation.class).withStatus(202).at(Site.NODE);
+
+    
+
+    /**
      * The archived backups of the graphs that have had a name, or else those of this node's cell.
      */
     Endpoint<ListBackupsRequest, Graph.ArchivedBackups> LIST_BACKUPS =
@@ -94,7 +109,7 @@ public interface ArchiveEndpoints {
 
     /**
      * Reads the index of each hibernated graph of this node's cell, and the newest manifest of each
-     * series of backups. Lists the keys that they need.
+     * series of backups, and looks for their objects in a listing. Lists the keys that they need.
      */
     Endpoint<NoParameters, NodeStatus.Archive> CHECK_ARCHIVE =
             Endpoint.get("/v1/archive", NoParameters.class, NodeStatus.Archive.class).at(Site.NODE);

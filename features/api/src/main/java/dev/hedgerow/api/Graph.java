@@ -159,6 +159,13 @@ public record Graph(
      */
     public record ArchivedBackup(String id, Instant at) {}
 
+    /**
+     * A request to check an archived backup.
+     *
+     * @param backup its id. Default: the newest.
+     */
+    public record CheckBackup(Optional<String> backup) {}
+
     /** Backups, newest first. */
     public record ArchivedBackups(List<ArchivedBackup> backups) {}
 

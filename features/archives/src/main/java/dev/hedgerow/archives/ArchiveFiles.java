@@ -1,5 +1,7 @@
 package dev.hedgerow.archives;
 
+import java.util.TreeMap;
+import java.util.Map;
 import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Location;
@@ -81,14 +83,22 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    void write(String name, byte[] content) {
+    /** The sizes of the objects by name, in a new, mutable map. */
+    Map<String, Long> sizes() {
+        var sizes = new TreeMap<String, Long>();
+        location.list().forEach(file -> sizes.put(file.name(), file.bytes()));
+        return sizes;
+    }
+
+    /** Returns the size of the object. */
+    long write(String name, byte[] content) {
         var packed = new ByteArrayOutputStream();
         try (var out = new FastGzip(packed)) {
             out.write(content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        writeUncompressed(name, packed.toByteArray());
+        return writeUncompressed(name, packed.toByteArray());
     }
 
     private static final class FastGzip extends GZIPOutputStream {
@@ -98,7 +108,7 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
         }
     }
 
-    void writeUncompressed(String name, byte[] content) {
+    long writeUncompressed(String name, byte[] content) {
         byte[] object = keys.seal(directory + "/" + name, content);
         location.write(name, object);
         if (!Arrays.equals(object, download(name))) {
@@ -106,6 +116,7 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
             location.delete(name);
             throw damaged(name);
         }
+ return object.length;
     }
 
     /**
@@ -161,7 +172,7 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
     HedgerowException damaged(String name) {
         return HedgerowException.of(
                 Failure.CORRUPT,
-                "The object %s/%s is damaged: put an earlier version of it back, or restore another backup"
+                "The object %s/%s is damaged, or missing: put an earlier version of it back, or restore another backup"
                         .formatted(location, name));
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.archives;
 
+import java.util.Map;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.egress.Egress;
@@ -38,13 +39,14 @@ public final class ArchiveInspection {
 
     /**
      * Reads the index of each hibernated graph, and the newest manifest of the cell and of each
-     * graph.
-     */
-    static NodeStatus.Archive of(Core core) {
+     * graph, and looks for their objects in a listing.
+ */ static NodeStatus.Archive of(Core core) {
         return new ArchiveInspection(core).inspect();
     }
 
     private NodeStatus.Archive inspect() {
+        BackupCheck.failures(core).entrySet().stream().limit(PROBLEMS_MAX / 2)
+                .forEach(each -> problems.add("The last 'backup check' of %s has failed: %s".formatted(each.getKey().equals(CellBackup.CELL) ? "the cell" : each.getKey(), each.getValue())));
         if (archive.address().isPresent()) {
             attempt("New archives", () -> ArchiveFiles.requireKey(archive));
             series("The backups of the cell", BackupSeries.ofCell(archive, CellBackup.name(core)));
@@ -53,7 +55,7 @@ public final class ArchiveInspection {
                 .all(core.store())
                 .forEach((graph, row) -> {
                     needed.add(row.key());
-                    attempt("The hibernated graph " + graph, () -> Hibernation.index(archive, row));
+                    attempt("The hibernated graph " + graph, () -> pages(row));
                 });
         if (archive.address().isPresent()) {
             GraphBackup.LAST.all(core.store()).keySet().stream()
@@ -79,8 +81,19 @@ public final class ArchiveInspection {
                 what,
                 () -> {
                     needed.addAll(series.keys());
-                    series.list().stream().findFirst().ifPresent(series::manifest);
+                    series.list().stream().findFirst().ifPresent(newest -> series.requireChunks(newest, series.manifest(newest)));
                 });
+    }
+
+    private void pages(Hibernation.Sleeper row) {
+        int pages = Hibernation.index(archive, row).size();
+        var files = new ArchiveFiles(archive, row.directory());
+        Map<String, Long> sizes = files.sizes();
+        for (int page = 0; page < pages; page++) {
+            if (sizes.getOrDefault(String.valueOf(page), 0L) == 0) {
+                throw files.damaged(String.valueOf(page));
+            }
+        }
     }
 
     private void attempt(String what, Runnable check) {

@@ -10,7 +10,7 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
 
-/** The hibernation of a graph, and the time of its last backup. */
+/** The hibernation of a graph, the time of its last backup, and its failed check. */
 record ArchivePart(Store store, Hibernation hibernation) implements GraphPart {
     @Override
     public String name() {
@@ -19,7 +19,7 @@ record ArchivePart(Store store, Hibernation hibernation) implements GraphPart {
 
     @Override
     public List<KeyRange> keys(GraphId graph) {
-        return List.of(GraphBackup.keys(graph.value()));
+        return List.of(GraphBackup.keys(graph.value()), KeyRange.single(BackupCheck.FAILED.key(graph.value())));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.hedgerow.archives;
 
+import java.io.InputStream;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.core.Actions;
@@ -30,10 +31,11 @@ final class ArchiveUseCases {
     private final HibernateGraph hibernate;
     private final GraphBackup graphBackup;
     private final CellBackup cellBackup;
+    private final BackupCheck backupCheck;
 
     ArchiveUseCases(
-            Core core, HibernateGraph hibernate, GraphBackup graphBackup, CellBackup cellBackup) {
-        this.core = core;
+            Core core, HibernateGraph hibernate, GraphBackup graphBackup, CellBackup cellBackup, BackupCheck backupCheck) { this.core = core;
+ this.backupCheck = backupCheck;
         this.hibernate = hibernate;
         this.graphBackup = graphBackup;
         this.cellBackup = cellBackup;
@@ -48,8 +50,11 @@ final class ArchiveUseCases {
                             Actions.requireMain("backup", branch);
                             return new GraphBackup.Request(
                                     archived(principal, "back up a graph", graph),
-                                    Optional.empty());
-                        });
+                                    Optional.empty()); });
+        core.actions().add("check-backup", backupCheck, (principal, graph, branch) -> {
+            Actions.requireMain("check-backup", branch);
+            return new BackupCheck.Request(Optional.of(archived(principal, "check a backup", graph)), Optional.empty());
+        });
     }
 
     /** The id of a graph that the caller may write to the archive location. */
@@ -111,6 +116,25 @@ final class ArchiveUseCases {
                         new CellBackup.Request(Optional.of(true)));
     }
 
+    /** Starts to read a backup of a graph completely, by default the newest. */
+    public OperationId checkBackup(Principal principal, String graph, Optional<String> backup, Optional<String> key) {
+        return check(principal, new BackupCheck.Request(Optional.of(archived(principal, "check a backup", graph)), backup), key);
+    }
+
+    /** The same for a backup of this cell. */
+    public OperationId checkCellBackup(Principal principal, Optional<String> backup, Optional<String> key) {
+        authorizer.checkOperator(principal, Privilege.ADMINISTER, "check a backup of a cell");
+        return check(principal, new BackupCheck.Request(Optional.empty(), backup), key);
+    }
+
+    private OperationId check(Principal principal, BackupCheck.Request request, Optional<String> key) {
+        // a mistyped id must not raise the alert
+        if (key.flatMap(each -> core.once().anyResult(principal, each)).isEmpty()) {
+            var _ = backupCheck.find(request);
+        }
+        return core.once().enqueue(principal, key, "check the backup %s of %s".formatted(request.backup().orElse(""), request.subject()), core.operations(), backupCheck, request);
+    }
+
     /** The backups of all graphs that have had a name, or else those of this cell, newest first. */
     public List<Graph.ArchivedBackup> backups(Principal principal, Optional<String> graph) {
         if (graph.isPresent()) {
@@ -141,38 +165,10 @@ final class ArchiveUseCases {
         String backup =
                 time.map(each -> series.requireAfter(request.backup(), each))
                         .orElseGet(() -> series.require(request.backup()));
-        boolean isRetry = key.flatMap(each -> core.once().anyResult(principal, each)).isPresent();
-        GraphUseCases.Summary loaded =
-                graphs.loadDump(principal, request.name(), GraphBackup.read(series, backup), key);
-        if (time.isEmpty()) {
-            return loaded;
-        }
-        // a retry completes an interrupted restore, but must not undo writes after a complete one
-        IdempotentExecutor once = core.once().of(loaded.entry().id());
-        String act = "restore at " + time.get();
-        if (once.previousResult(principal, key, act).isEmpty()) {
-            try {
-                revert(principal, loaded, time.get());
-            } catch (HedgerowException e) {
-                if (e.failure().kind() == Failure.Kind.UNAVAILABLE) {
-                    throw HedgerowException.causedBy(
-                            e,
-                            e.failure(),
-                            "The graph %s still has the last state of its backup: repeat the request with its idempotency key, or use 'hedgerow revert --to'. %s"
-                                    .formatted(request.name(), e.getMessage()));
-                }
-                if (!isRetry) {
-                    graphs.discard(principal, loaded);
-                }
-                throw HedgerowException.causedBy(
-                        e,
-                        e.failure(),
-                        "The backup %s cannot return to %s; choose another time, or restore without one. %s"
-                                .formatted(backup, time.get(), e.getMessage()));
-            }
-            var _ = once.execute(principal, key, act, _ -> "");
-        }
-        return graphs.show(principal, loaded.entry().id().value());
+        InputStream dump = GraphBackup.read(series, backup);
+        return time.isPresent()
+                ? graphs.loadDumpAt(principal, request.name(), dump, time.get(), key)
+                : graphs.loadDump(principal, request.name(), dump, key);
     }
 
     private static Instant time(String text) {
@@ -184,23 +180,5 @@ final class ArchiveUseCases {
                 Failure.INVALID_REQUEST,
                 "'%.100s' is not a time: expected one such as 2026-01-31T12:00:00Z"
                         .formatted(text));
-    }
-
-    /** The graph is the caller's own new one, so the protection of main does not apply. */
-    private void revert(Principal principal, GraphUseCases.Summary loaded, Instant time) {
-        var request =
-                new MergeRequest.RevertTo(
-                        Branch.MAIN,
-                        new ViewAddress.AtTime(Branch.MAIN, time),
-                        Optional.empty(),
-                        "restore the state of " + time,
-                        principal.actor(),
-                        Optional.empty());
-        var _ =
-                core.engine()
-                        .charged(
-                                principal.account(),
-                                () -> core.graphs().open(loaded.entry()).revertTo(request, _ -> {}))
-                        .orThrow();
     }
 }

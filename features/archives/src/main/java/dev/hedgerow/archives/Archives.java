@@ -35,9 +35,11 @@ public final class Archives implements Feature {
     private final IdleGraphs idle;
     private final GraphBackup graphBackup;
     private final CellBackup cellBackup;
+    private final BackupCheck backupCheck;
     private final ExportGraph export;
     private final List<Route> routes;
     private final List<Chore> chores = new CopyOnWriteArrayList<>();
+    private volatile int failedChecks;
     private volatile Optional<Instant> cellBackedUp = Optional.empty();
     private volatile GraphBackup.Scheduled graphsBackedUp =
             new GraphBackup.Scheduled(Optional.empty(), 0);
@@ -52,7 +54,8 @@ public final class Archives implements Feature {
         idle = new IdleGraphs(core, hibernate);
         graphBackup = new GraphBackup(core);
         cellBackup = new CellBackup(core, id);
-        export = new ExportGraph(core);
+        backupCheck = new BackupCheck(core);
+export = new ExportGraph(core);
         core.graphs()
                 .onUse(graph -> {
                     idle.use(graph);
@@ -60,8 +63,8 @@ public final class Archives implements Feature {
                 });
         core.catalog().onHibernated(Hibernation::outline);
         OperationUseCases operations = core.operationUseCases();
-        operations.addGraphKinds(ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND);
-        var archives = new ArchiveUseCases(core, hibernate, graphBackup, cellBackup);
+        operations.addGraphKinds(ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
+        var archives = new ArchiveUseCases(core, hibernate, graphBackup, cellBackup, backupCheck);
         var exports = new ExportUseCases(core, core.authorizer(), core.once(), core.rows(), export);
         routes =
                 Feature.join(
@@ -77,7 +80,7 @@ public final class Archives implements Feature {
 
     @Override
     public List<OperationType<?>> operationTypes() {
-        return List.of(hibernate, graphBackup, cellBackup, export);
+        return List.of(hibernate, graphBackup, cellBackup, backupCheck, export);
     }
 
     @Override
@@ -87,7 +90,9 @@ public final class Archives implements Feature {
 
     @Override
     public void start() {
-        cellBackup.schedule(Origin.of("backups", AccessTokens.TENANT));
+        var origin = Origin.of("backups", AccessTokens.TENANT);
+ cellBackup.schedule(origin);
+ backupCheck.schedule(origin);
         Egress.Archive archive = core.egress().archive();
         if (archive.address().isEmpty()) {
             return;
@@ -97,7 +102,7 @@ public final class Archives implements Feature {
                 new Chore(
                         core.engine(),
                         "backup-ages",
-                        List.of(GraphBackup.keys()),
+                        List.of(GraphBackup.keys(), BackupCheck.FAILED.range()),
                         IDLE,
                         () -> {
                             cellBackedUp =
@@ -105,6 +110,7 @@ public final class Archives implements Feature {
                                             .map(_ ->
                                                     CellBackup.last(core.store()).orElse(started));
                             graphsBackedUp = graphBackup.scheduled();
+ failedChecks = BackupCheck.failures(core).size();
                             return false;
                         }));
         chores.add(
@@ -159,7 +165,8 @@ public final class Archives implements Feature {
      *     start
      * @param graphBackup the highest age among the graphs with scheduled backups
      * @param overdueGraphs those of them that have missed three
-     */
+     * @param failedChecks the graphs, and the cell, whose last check of a backup has failed
+ */
     public record Figures(
             int hibernated,
             long woken,
@@ -167,7 +174,7 @@ public final class Archives implements Feature {
             Optional<Duration> cellBackup,
             Optional<Duration> graphBackup,
             Optional<Duration> backupInterval,
-            int overdueGraphs) {}
+            int overdueGraphs, int failedChecks) {}
 
     public Figures figures() {
         Function<Instant, Duration> age = since -> Duration.between(since, core.store().time());
@@ -178,7 +185,7 @@ public final class Archives implements Feature {
                 cellBackedUp.map(age),
                 graphsBackedUp.oldest().map(age),
                 core.egress().archive().backupInterval(),
-                graphsBackedUp.overdue());
+                graphsBackedUp.overdue(), failedChecks);
     }
 
     /** Downloads a backup of a cell into an empty directory, without a node. Returns its id. */

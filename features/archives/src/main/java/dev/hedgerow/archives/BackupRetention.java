@@ -14,19 +14,20 @@ import java.util.List;
  * step, are not thinned.
  *
  * @param kept the age after which none stays
+ * @param now not after the store's expiry time
  */
 record BackupRetention(Duration kept, Instant now) {
     /** Thinning reads all manifests, so frequent backups do it only once in this period. */
     private static final long PERIOD_SECONDS = 600;
 
     /**
-     * @param earlier the ids of the backups before the one of now, newest first
-     */
-    boolean isDue(List<String> earlier) {
+     * @param earlier the ids of the backups before the new one, newest first
+ * @param at the time of the new one
+ */ boolean isDue(List<String> earlier, Instant at) {
         return earlier.isEmpty()
                 || isOlder(earlier.getLast(), kept)
                 || BackupSeries.time(earlier.getFirst()).getEpochSecond() / PERIOD_SECONDS
-                        != now.getEpochSecond() / PERIOD_SECONDS;
+                        != at.getEpochSecond() / PERIOD_SECONDS;
     }
 
     /** Those of the same ids that stay. */

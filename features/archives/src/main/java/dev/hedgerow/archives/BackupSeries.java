@@ -1,5 +1,6 @@
 package dev.hedgerow.archives;
 
+import java.nio.charset.StandardCharsets;
 import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.Failure;
@@ -36,14 +37,25 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     /**
      * @param label what the chunk is a part of, or the text before it
+     * @param stored the size of its object; absent in the manifests of early builds
      */
-    record Piece(String label, String sha256) {}
+    record Piece(String label, String sha256, Optional<Long> stored) {}
 
     /**
      * @param number counts the backups of the owner
      * @param key the id of the key that names and encrypts its chunks
+     * @param sha256 of the pieces; absent in the manifests of early builds
      */
-    record Manifest(int format, long number, Optional<String> key, List<Piece> pieces) {}
+    record Manifest(int format, long number, Optional<String> key, List<Piece> pieces, Optional<String> sha256) {
+        static Manifest of(long number, Optional<String> key, List<Piece> pieces) {
+            return new Manifest(FORMAT, number, key, pieces, Optional.of(sum(pieces)));
+        }
+
+        private static String sum(List<Piece> pieces) {
+            return ArchiveFiles.sha256(
+                    pieces.stream().map(each -> each.label() + "\n" + each.sha256() + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+        }
+    }
 
     /**
      * The result of a backup, with the bytes of all chunks and of the uploaded ones before
@@ -104,7 +116,12 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     /** The backup with an id, or the newest one. */
     public String require(Optional<String> backup) {
-        return list().stream()
+        return require(backup, Optional.empty());
+    }
+
+    /** The same among the backups of an owner. */
+    String require(Optional<String> backup, Optional<String> owner) {
+        return list().stream().filter(each -> owner.map(owner(each)::equals).orElse(true))
                 .filter(each -> backup.map(each::equals).orElse(true))
                 .findFirst()
                 .orElseThrow(() ->
@@ -124,7 +141,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
             Manifest manifest =
                     JsonMapper.shared()
                             .readValue(manifests().readUncompressed(backup + JSON), Manifest.class);
-            if (manifest.format() == FORMAT && archive.keys().reads(manifest.key())) {
+            if (manifest.format() == FORMAT && archive.keys().reads(manifest.key()) && manifest.sha256().stream().allMatch(sum -> sum.equals(Manifest.sum(manifest.pieces())))) {
                 return manifest;
             }
         } catch (JacksonException _) {
@@ -162,8 +179,7 @@ record BackupSeries(Egress.Archive archive, String directory) {
     }
 
     void put(String backup, Manifest manifest) {
-        manifests()
-                .writeUncompressed(backup + JSON, JsonMapper.shared().writeValueAsBytes(manifest));
+        var _ = manifests().writeUncompressed(backup + JSON, JsonMapper.shared().writeValueAsBytes(manifest));
     }
 
     /** Leaves its chunks. */
@@ -174,6 +190,24 @@ record BackupSeries(Egress.Archive archive, String directory) {
     /** Downloads a piece, and verifies it. */
     byte[] read(ArchiveFiles chunks, Manifest manifest, Piece piece) {
         return chunks.read(archive.keys().name(manifest.key(), piece.sha256()), piece.sha256());
+    }
+
+    /**
+     * Checks in one listing that each chunk of a backup exists, and has the size with which it was
+     * written.
+     *
+     * @throws HedgerowException CORRUPT
+     */
+    void requireChunks(String backup, Manifest manifest) {
+        ArchiveFiles chunks = chunks(backup);
+        Map<String, Long> sizes = chunks.sizes();
+        for (Piece piece : manifest.pieces()) {
+            String name = archive.keys().name(manifest.key(), piece.sha256());
+            long size = sizes.getOrDefault(name, 0L);
+            if (size == 0 || size != piece.stored().orElse(size)) {
+                throw chunks.damaged(name);
+            }
+        }
     }
 
     /** The chunks of a backup. */

@@ -1,5 +1,7 @@
 package dev.hedgerow.archives;
 
+import java.util.HashMap;
+import java.util.Map;
 import dev.hedgerow.archives.BackupSeries.Manifest;
 import dev.hedgerow.archives.BackupSeries.Piece;
 import dev.hedgerow.egress.ArchiveKeys;
@@ -19,8 +21,9 @@ import java.util.function.Supplier;
 
 /**
  * Adds one backup to a {@link BackupSeries}, and then thins the earlier ones of its owner. It
- * uploads the chunks that the archive lacks, and scrubs some of the others: it reads them, and
- * replaces damaged ones. One thread uses it.
+ * uploads the chunks that the archive lacks. It relies on another chunk without reading it only if
+ * that has the size that the last manifest records. The others, and some of these, it scrubs: it
+ * reads them, and replaces damaged ones. One thread uses it.
  */
 final class BackupWriter {
     /** A chunk whose content is at hand is scrubbed by one of so many backups, round-robin. */
@@ -38,12 +41,22 @@ final class BackupWriter {
     private final List<String> earlier;
     private final Instant previous;
     private final long number;
-    private final Set<String> present;
+    private final boolean scrubsAll;
+
+    /** The sizes of the objects at the start, and those that the last backup has recorded. */
+    private final Map<String, Long> present;
+
+    private final Map<String, Long> recorded = new HashMap<>();
+
+    /** The sizes of the chunks on which this backup relies. */
+    private final Map<String, Long> used = new HashMap<>();
+
     private final List<Piece> pieces = new ArrayList<>();
     private long bytes;
     private long uploaded;
 
     /**
+     * @param scrubsAll whether a check has found damage
      * @param progress receives the bytes so far
      * @throws HedgerowException as {@link ArchiveFiles#beginWrite}
      */
@@ -51,11 +64,11 @@ final class BackupWriter {
             BackupSeries series,
             String owner,
             Instant at,
-            boolean isManual,
-            LongConsumer progress) {
+            boolean isManual, boolean scrubsAll, LongConsumer progress) {
         ArchiveFiles.beginWrite(series.archive(), owner);
         this.series = series;
         this.at = at;
+ this.scrubsAll = scrubsAll;
         this.progress = progress;
         keys = series.archive().keys();
         chunks = series.chunks(owner);
@@ -66,8 +79,11 @@ final class BackupWriter {
                         .toList();
         Optional<String> last = earlier.stream().findFirst();
         previous = last.map(BackupSeries::time).orElse(at);
-        number = last.flatMap(this::intact).map(Manifest::number).orElse(0L);
-        present = chunks.names();
+        Optional<Manifest> manifest = last.flatMap(this::intact);
+        number = manifest.map(Manifest::number).orElse(0L);
+        manifest.filter(each -> each.key().equals(keys.current())).map(Manifest::pieces).orElse(List.of())
+                .forEach(piece -> piece.stored().ifPresent(size -> recorded.put(piece.sha256(), size)));
+        present = chunks.sizes();
     }
 
     String id() {
@@ -78,28 +94,31 @@ final class BackupWriter {
     String add(String label, byte[] content) {
         String sum = ArchiveFiles.sha256(content);
         boolean scrubs = Character.digit(sum.charAt(0), SCRUB_BACKUPS) == number % SCRUB_BACKUPS;
-        add(new Piece(label, sum), content.length, scrubs, () -> content);
+        add(label, sum, content.length, scrubs, () -> content);
         return sum;
     }
 
     /** Adds a piece with a known sum. Its content is read only if the archive needs it. */
-    void addRemembered(Piece piece, int length, Supplier<byte[]> content) {
-        long phase = HexFormat.fromHexDigitsToLong(piece.sha256(), 0, 12);
+    void addRemembered(String label, String sum, int length, Supplier<byte[]> content) { long phase = HexFormat.fromHexDigitsToLong(sum, 0, 12);
         boolean scrubs =
                 (previous.toEpochMilli() + phase) / SCRUB_MILLIS
                         != (at.toEpochMilli() + phase) / SCRUB_MILLIS;
-        add(piece, length, scrubs, content);
-    }
+        add(label, sum, length, scrubs, content); }
 
-    private void add(Piece piece, int length, boolean scrubs, Supplier<byte[]> content) {
+    private void add(String label, String sum, int length, boolean scrubs, Supplier<byte[]> content) {
         bytes += length;
         progress.accept(bytes);
-        String name = keys.name(keys.current(), piece.sha256());
-        if (present.add(name) || (scrubs && isDamaged(name, piece.sha256()))) {
-            chunks.write(name, content.get());
-            uploaded += length;
+        String name = keys.name(keys.current(), sum);
+        Long size = used.get(name);
+        if (size == null) {
+            size = present.get(name);
+            if (size == null || ((scrubs || scrubsAll || !size.equals(recorded.get(sum))) && isDamaged(name, sum))) {
+                size = chunks.write(name, content.get());
+                uploaded += length;
+            }
+            used.put(name, size);
         }
-        pieces.add(piece);
+        pieces.add(new Piece(label, sum, Optional.of(size)));
     }
 
     private boolean isDamaged(String name, String sum) {
@@ -114,22 +133,22 @@ final class BackupWriter {
     /**
      * Writes the manifest, which completes the backup.
      *
+     * @param expiry the store's expiry time, which a wrong clock at a start does not advance
      * @param thinned gets the ids of the owner's backups if nothing is left of any other
      */
-    BackupSeries.Written finish(Consumer<Set<String>> thinned) {
-        var manifest = new Manifest(BackupSeries.FORMAT, number + 1, keys.current(), pieces);
-        Set<String> unused = chunks.names();
-        Set<String> used = series.names(manifest);
-        if (!unused.containsAll(used)) {
+    BackupSeries.Written finish(Instant expiry, Consumer<Set<String>> thinned) {
+        Map<String, Long> sizes = chunks.sizes();
+        if (!sizes.entrySet().containsAll(used.entrySet())) {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "Chunks have disappeared from %s during the backup"
+                    "Chunks in %s have disappeared or changed during the backup: try again"
                             .formatted(chunks.location()));
         }
-        series.put(id, manifest);
-        unused.removeAll(used);
-        var retention = new BackupRetention(series.archive().kept(), at);
-        if (retention.isDue(earlier)) {
+        series.put(id, Manifest.of(number + 1, keys.current(), pieces));
+        Set<String> unused = sizes.keySet();
+        unused.removeAll(used.keySet());
+        var retention = new BackupRetention(series.archive().kept(), expiry.isBefore(at) ? expiry : at);
+        if (retention.isDue(earlier, at)) {
             var retained = new HashSet<>(retention.retained(earlier));
             earlier.stream().filter(each -> !retained.contains(each)).forEach(series::delete);
             if (sweep(unused, retained)) {

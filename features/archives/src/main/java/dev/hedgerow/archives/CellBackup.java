@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  */
 public final class CellBackup implements OperationType<CellBackup.Request> {
     private static final String KIND = "back-up-cell";
-    private static final String CELL = "cell";
+    static final String CELL = "cell";
     private static final int CHUNK_BYTES = 16 << 20;
     private static final CellLink.Method<Instant, Boolean> COVERS =
             new CellLink.Method<>("backup.covers", Instant.class, Boolean.class);
@@ -144,14 +144,14 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                         series,
                         owner,
                         store.time(),
-                        request.manual().orElse(false),
+                        request.manual().orElse(false), BackupCheck.hasFailed(store, CELL),
                         bytes -> steps.progress().at(bytes, "bytes"));
         try {
             checkpoint(series, writer);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The checkpoint of the store cannot be read");
         }
-        return writer.finish(retained ->
+        return writer.finish(store.expiryTime(), retained ->
                 Copies.forgetBackups(
                         store,
                         place(series),
@@ -208,20 +208,17 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
             if (known.isEmpty()) {
                 chunks.add(writer.add(label, read(file, from, length)));
             } else {
-                var piece = new BackupSeries.Piece(label, known.get(i));
-                writer.addRemembered(
-                        piece, length, () -> verified(piece, read(file, from, length)));
+                String chunk = known.get(i);
+ writer.addRemembered(label, chunk, length, () -> verified(label, chunk, read(file, from, length)));
             }
         }
         return chunks;
     }
 
-    private static byte[] verified(BackupSeries.Piece piece, byte[] content) {
-        if (!ArchiveFiles.sha256(content).equals(piece.sha256())) {
+    private static byte[] verified(String label, String sum, byte[] content) { if (!ArchiveFiles.sha256(content).equals(sum)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The file %s of this node has changed on its disk: replace the member, or restore a backup"
-                            .formatted(piece.label()));
+                    "The file %s of this node has changed on its disk: replace the member, or restore a backup".formatted(label));
         }
         return content;
     }

@@ -138,7 +138,7 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
                     if (sums.size() + 1 >= Location.FILES_MAX) {
                         throw awake(graph, "it has more than %,d pages".formatted(sums.size()));
                     }
-                    files.write(String.valueOf(sums.size()), page);
+                    var _ = files.write(String.valueOf(sums.size()), page);
                     sums.add(ArchiveFiles.sha256(page));
                 };
         try (Transfers.Export export = transfers.export(List.of(extent))) {
@@ -147,7 +147,7 @@ record HibernateGraph(Core core, Hibernation hibernation, Function<CatalogEntry,
             byte[] history = store.transact(tx -> transfers.history(tx, extent));
             upload.accept(history);
             byte[] index = String.join("\n", sums).getBytes(US_ASCII);
-            files.write(Hibernation.INDEX, index);
+            var _ = files.write(Hibernation.INDEX, index);
             store.transact(tx -> {
                 requireIdle(tx, graph);
                 // the pass covers the writes up to this snapshot, and the validation all later ones

@@ -1,5 +1,13 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.database.host.RequestOperation;
+import dev.hedgerow.graph.UnlistedGraphs;
+import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Instant;
+import java.io.InputStream;
 import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.database.host.Copies;
@@ -151,6 +159,47 @@ record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExecutor on
                         forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
                         return id;
                     });
+        }
+    }
+
+    /**
+     * Creates a graph from a dump.
+     *
+     * @param at returns main to its state at this time, before the graph appears
+     */
+    Graph loadDump(Principal principal, String name, InputStream dump, Optional<Instant> at, Optional<String> key) {
+        String act = "load dump " + name + at.map(time -> " at " + time).orElse("");
+        return RequestOperation.ofNewGraph(
+                engine.operations(), principal.origin(), "load-dump", name, Optional.empty(),
+                operation -> publish(principal, name, key, act, Optional.empty(), () -> {
+                    Graphs.Staged staged = engine.graphs().stageDump(operation.counted(dump), engine.parts().attachments());
+                    try {
+                        at.ifPresent(time -> revert(principal, name, staged, time, operation));
+                    } catch (RuntimeException | Error e) {
+                        staged.close();
+                        throw e;
+                    }
+                    return staged;
+                }));
+    }
+
+    private static void revert(Principal principal, String name, Graphs.Staged staged, Instant time, RequestOperation operation) {
+        var request =
+                new MergeRequest.RevertTo(
+                        Branch.MAIN,
+                        new ViewAddress.AtTime(Branch.MAIN, time),
+                        Optional.empty(),
+                        "restore the state of " + time,
+                        principal.actor(),
+                        Optional.empty());
+        try {
+            UnlistedGraphs.revert(staged, principal.tenant(), name, request, operation::progress);
+        } catch (HedgerowException e) {
+            if (e.failure().kind() == Failure.Kind.UNAVAILABLE || e.failure() == Failure.CANCELLED) {
+                throw e;
+            }
+            throw HedgerowException.causedBy(e, e.failure(),
+                    "The backup cannot return to %s; choose another time, or restore without one. %s".formatted(time, e.getMessage()));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hedgerow.core;
 
+import java.time.Instant;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Placement;
@@ -186,25 +187,22 @@ public final class GraphUseCases {
     public Summary loadDump(
             Principal principal, String name, InputStream dump, Optional<String> key) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
-        return summary(
-                RequestOperation.ofNewGraph(
-                        engine.operations(),
-                        principal.origin(),
-                        "load-dump",
-                        name,
-                        Optional.empty(),
-                        operation ->
-                                creation.publish(
-                                        principal,
-                                        name,
-                                        key,
-                                        "load dump " + name,
-                                        Optional.empty(),
-                                        () ->
-                                                engine.graphs()
-                                                        .stageDump(
-                                                                operation.counted(dump),
-                                                                engine.parts().attachments()))));
+        return summary(creation.loadDump(principal, name, dump, Optional.empty(), key));
+    }
+
+    /** {@link #loadDump}, with main at its state of a time before the graph gets its name. */
+    public Summary loadDumpAt(Principal principal, String name, InputStream dump, Instant time, Optional<String> key) {
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
+        try {
+            return summary(creation.loadDump(principal, name, dump, Optional.of(time), key));
+        } catch (HedgerowException e) {
+            try {
+                deletion.removeUnlisted();
+            } catch (HedgerowException postponed) {
+                e.addSuppressed(postponed);
+            }
+            throw e;
+        }
     }
 
     /**

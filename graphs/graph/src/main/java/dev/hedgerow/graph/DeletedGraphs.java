@@ -124,6 +124,15 @@ public final class DeletedGraphs {
         tx.unprotect(GraphKeys.all(deleted.id()));
     }
 
+    /** Gives up a graph that was never in the catalog. The caller then calls {@link #removeRows}. */
+    public void abandonUnlisted(Transaction tx, CatalogEntry graph) {
+        GraphId id = graph.id();
+        tx.delete(GraphKeys.unlisted(id));
+        tx.put(Graphs.graphKey(id), Graphs.encode(graph, Optional.of(tx.stamp())));
+        move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
+        tx.unprotect(GraphKeys.all(id));
+    }
+
     /** Deletes a graph permanently, in several transactions. Its files stay. */
     public void delete(GraphId id) {
         store.transact(tx -> {

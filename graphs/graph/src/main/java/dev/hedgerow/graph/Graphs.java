@@ -172,7 +172,7 @@ public final class Graphs {
      * published.
      */
     public static final class Staged implements AutoCloseable {
-        private final StagedGraph rows;
+        final StagedGraph rows;
 
         private Staged(StagedGraph rows) {
             this.rows = rows;

@@ -1,5 +1,6 @@
 package dev.hedgerow.database.host;
 
+import dev.hedgerow.graph.UnlistedGraphs;
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Placement;
@@ -214,6 +215,23 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     @Override
     public void run(Request request, Steps steps) {
         steps.run("expire", () -> expire(steps.progress()::check));
+        steps.run("unlisted", this::removeUnlisted);
+    }
+
+    /** Removes the rows that failed or interrupted restores have left. */
+    public void removeUnlisted() {
+        for (CatalogEntry graph : engine.store().transact(UnlistedGraphs::list)) {
+            engine.store().transact(tx -> {
+                if (UnlistedGraphs.contains(tx, graph.id())
+                        && !engine.operations().inFlight(tx, RequestOperation.newGraph(graph.name()))) {
+                    engine.parts().requireComplete("erase a graph");
+                    deleted.abandonUnlisted(tx, graph);
+                    engine.parts().all().forEach(part -> part.remove(tx, graph));
+                    var _ = enqueue(tx, graph, RemoveGraph.Extent.ROWS, Origin.of(ORIGIN.actor(), graph.tenant()));
+                }
+                return graph;
+            });
+        }
     }
 
     private void expire(Runnable check) {

@@ -99,6 +99,11 @@ public final class RequestOperation {
         return request.complete(work);
     }
 
+    /** The target of the work that ends with a graph of this name. */
+    static Target newGraph(String name) {
+        return Target.shared("new-graph", name);
+    }
+
     /** Work that ends with a new graph. The operation starts with the first progress report. */
     public static Graph ofNewGraph(
             Operations operations,
@@ -111,7 +116,7 @@ public final class RequestOperation {
                         () -> {
                             var targets = new ArrayList<Target>();
                             source.ifPresent(id -> targets.add(Target.shared("graph", id.value())));
-                            targets.add(Target.shared("new-graph", name));
+                            targets.add(newGraph(name));
                             return operations.attach(kind, Map.of("as", name), targets, origin);
                         })
                 .complete(work);

@@ -1,5 +1,9 @@
 package dev.hedgerow.graph.archive;
 
+import dev.hedgerow.graph.index.IndexBackfill;
+import dev.hedgerow.graph.merge.Reversion;
+import dev.hedgerow.graph.MergeRequest;
+import java.util.function.Function;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.storage.BranchName;
@@ -55,6 +59,7 @@ public final class StagedDump extends StagedGraph {
     private CommitTimestamp lastCommit = CommitTimestamp.MAX;
     private @Nullable CommitTimestamp created;
     private Store.@Nullable Scope scope;
+    private boolean isUnlisted;
 
     private StagedDump(GraphContext context, List<DumpPart> attachments, CommitTimestamp upTo) {
         super(
@@ -258,14 +263,47 @@ public final class StagedDump extends StagedGraph {
         throw failure == null ? new IllegalArgumentException("a row of an unknown type") : failure;
     }
 
-    @Override
-    public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
+    /**
+     * See {@code UnlistedGraphs.revert}.
+     *
+     * @param mark gives the row that marks the graph, for its first commit
+     */
+    public void revert(Function<CommitTimestamp, Tuple> mark, MergeRequest.RevertTo request, MergeRequest.Progress progress) {
+        context.store().transact(tx -> {
+            publishRows(tx);
+            tx.put(GraphKeys.unlisted(id()), mark.apply(Objects.requireNonNull(created)));
+            return id();
+        });
+        isUnlisted = true;
+        load.close();
+        // listeners could not open the graph, so its indexes are filled here
+        var quiet = new GraphContext(id(), context.store(), context.environment(), context.schemas(), context.loads(), _ -> {}, (_, _, _) -> {});
+        var _ = new Reversion(quiet).revertTo(request, progress).orThrow();
+        var _ = new IndexBackfill(quiet).fill(request.branch(), progress::at);
+    }
+
+    private void publishRows(Transaction tx) {
         Objects.requireNonNull(scope).adopt(tx, protections);
         tx.publish(load);
-        if (rules.isProtected() && main != null) {
+    }
+
+    @Override
+    public Optional<CommitTimestamp> publish(Transaction tx, String actor, Branch.Rules rules) {
+        if (!isUnlisted) {
+            publishRows(tx);
+        } else if (tx.get(GraphKeys.unlisted(id())).isPresent()) {
+            tx.delete(GraphKeys.unlisted(id()));
+        } else {
+            throw HedgerowException.of(
+                    Failure.UNAVAILABLE,
+                    "The new graph %s was given up, because its operation had lost its lease: try again".formatted(id()));
+        }
+        // a revert can have changed the schema of main
+        BranchRecord current = isUnlisted ? BranchRecord.read(tx, id(), Branch.MAIN) : main;
+        if (rules.isProtected() && current != null) {
             tx.put(
                     GraphKeys.branch(id(), Branch.MAIN),
-                    main.withRules(main.rules().atLeast(rules)).value(false));
+                    current.withRules(current.rules().atLeast(rules)).value(false));
         }
         return Optional.ofNullable(created);
     }

@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * its commits also contains a later commit of the successor. It is dropped, and its predecessors
  * get its successor instead. With several successors it is <em>detached</em>: it loses its name and
  * keeps its rows, like Git's commits after their ref is deleted, until all but one of them are
- * dropped.
+ * dropped, or no named branch or tag has its commits. {@link DroppedBranches} frees the space.
  *
  * <p>The names of the protected timestamps are in the key space of the branch that needs them. A
  * fork of a head shares the merge bases of its ancestors, and gets its own protection only when one
@@ -109,8 +109,33 @@ public final class BranchRetention {
                     && successors.stream().noneMatch(each -> each.descendsFrom(number))) {
                 retained.dropped(number);
                 open.addAll(drop(tx, graph, detached.get(), successors));
+                continue;
+            }
+            for (BranchRecord unreachable : unreachable(tx, graph, number)) {
+                retained.dropped(unreachable.number());
+                open.addAll(drop(tx, graph, unreachable, List.of()));
             }
         }
+    }
+
+    /**
+     * A detached branch and its transitive successors, if all of them are detached. Branches that
+     * have merged each other would otherwise keep each other, like a cycle of reference counts.
+     */
+    private static List<BranchRecord> unreachable(Transaction tx, GraphId graph, long first) {
+        var found = new ArrayList<BranchRecord>();
+        var open = new ArrayDeque<>(List.of(first));
+        var seen = new TreeSet<>(open);
+        while (!open.isEmpty()) {
+            long number = open.pop();
+            Optional<BranchRecord> detached = RetainedBranches.detached(tx, graph, number);
+            if (detached.isEmpty()) {
+                return List.of();
+            }
+            found.add(detached.get());
+            numbers(tx, new BranchKeys(graph, number).successors()).stream().filter(seen::add).forEach(open::add);
+        }
+        return found;
     }
 
     private static List<Long> numbers(Reader reader, KeyRange links) {

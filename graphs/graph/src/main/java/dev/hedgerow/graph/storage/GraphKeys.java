@@ -103,6 +103,15 @@ public final class GraphKeys {
         return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bh"));
     }
 
+    /** Marks a graph that has rows, and is not yet in the catalog. */
+    public static Key unlisted(GraphId graph) {
+        return GRAPH.key("unlisted", graph.value());
+    }
+
+    public static KeyRange unlisted() {
+        return KeyRange.below(GRAPH, Tuple.of("unlisted"));
+    }
+
     /** Marks a deleted graph that can be undeleted. */
     public static Key deleted(String tenant, GraphId graph) {
         return GRAPH.key("deleted", tenant, graph.value());

@@ -201,15 +201,14 @@ public final class SchemaCodec {
             }
             if (stored.number(0) != FORMAT) {
                 throw HedgerowException.of(
-                        Failure.CORRUPT,
-                        "A stored schema has format %d; this version reads format %d: use a newer"
+                        Failure.WRONG_STATE, "A stored schema has format %d; this version reads format %d: use a newer"
                                 .formatted(stored.number(0), FORMAT));
             }
             return numbered(stored, SchemaCompiler.compile("stored schema", stored.string(3)));
         } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw HedgerowException.causedBy(e, Failure.CORRUPT, "A stored schema is damaged");
         } catch (HedgerowException e) {
-            if (e.failure() == Failure.CORRUPT) {
+            if (e.failure() == Failure.CORRUPT || e.failure() == Failure.WRONG_STATE) {
                 throw e;
             }
             throw HedgerowException.causedBy(

@@ -143,6 +143,10 @@ public record Features(
                 "Graphs whose last backup is older than three runs of their schedule",
                 () -> archives.figures().overdueGraphs());
         meters.gauge(
+                "hedgerow.backup.checks.failing",
+                "Graphs, and the cell, whose last check of an archived backup has failed",
+                () -> archives.figures().failedChecks());
+        meters.gauge(
                 "hedgerow.graph.backup.age.seconds",
                 "The oldest last backup among the graphs with a schedule for backups",
                 () -> seconds(archives.figures().graphBackup()));

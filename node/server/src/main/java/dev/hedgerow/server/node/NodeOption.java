@@ -215,6 +215,11 @@ public enum NodeOption {
             "none",
             "a period such as 15m or 6h",
             "Backs the cell up to `archive-location`. The node of the cell that has started last decides."),
+    BACKUP_CHECK_INTERVAL(
+            "backup-check-interval",
+            "none",
+            "a period such as 1d",
+            "Reads the newest backup of the cell from `archive-location` completely. The node of the cell that has started last decides."),
     BACKUP_RETENTION(
             "backup-retention",
             "7d",

@@ -5,6 +5,13 @@ import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.core.Core;
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
@@ -101,7 +108,7 @@ final class FeatureModelTest {
                             List.of(
                                     this::review,
                                     this::review,
-                                    this::pick,
+                                    this::abandon, this::pick,
                                     this::trim,
                                     this::approve,
                                     this::approve,
@@ -227,8 +234,11 @@ final class FeatureModelTest {
         ok(post("/branches", Map.of("name", branch)));
         var base = new TreeMap<>(main);
         var theirs = new TreeMap<>(main);
+        Set<String> earlier = words();
         write(branch, theirs);
         write(branch, theirs);
+        Set<String> unmerged = words();
+        unmerged.removeAll(earlier);
         write("main", main);
         var changed = new TreeSet<>(base.keySet());
         changed.addAll(theirs.keySet());
@@ -252,6 +262,54 @@ final class FeatureModelTest {
             changed.forEach(k -> main.compute(k, (_, _) -> theirs.get(k)));
         }
         ok(server.delete(SHOP + "/branches/" + branch));
+        if (conflicts || fails) {
+            forget(unmerged);
+            return;
+        }
+        String changes = SHOP + "/reviews/" + review + "/changes";
+        String before = ok(server.get(changes)).body();
+        done(server, post("/compact", Map.of()));
+        assertThat(ok(server.get(changes)).body()).isEqualTo(before);
+    }
+
+    private Set<String> words() {
+        return known.values().stream().flatMap(List::stream).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** An erasure finds the names of a person in stored versions, which a deleted branch gives up. */
+    private void forget(Set<String> words) {
+        known.values().forEach(each -> each.subList(1, each.size()).removeAll(words));
+        known.values().removeIf(each -> each.size() == 1);
+    }
+
+    /**
+     * One branch is merged and another is not. Both are deleted, and their garbage is left to some
+     * other feature. Then the review is undone.
+     */
+    private void abandon() {
+        String branch = "b" + serial++;
+        ok(post("/branches", Map.of("name", branch)));
+        var added = new TreeMap<String, Person>();
+        write(branch, added);
+        String review = "/reviews/" + ok(post("/reviews", Map.of("from", branch))).text("id");
+        ok(post(review + "/merge", Map.of()));
+        main.putAll(added);
+        ok(post("/branches", Map.of("name", branch + "-trial")));
+        String word = word();
+        for (String each : List.of(branch, branch + "-trial")) {
+            run(each, "CREATE (:P {k: 'x', mail: 'x', name: '%s', v: 1})".formatted(word));
+            ok(server.delete(SHOP + "/branches/" + each));
+        }
+        List.<Runnable>of(this::move, this::hibernate, this::restoreBackup, () -> done(server, post("/compact", Map.of()))).get(random.nextInt(4)).run();
+        check(SHOP);
+        String undo = ok(post(review + "/undo", Map.of())).text("id");
+        ok(post("/reviews/" + undo + "/merge", Map.of()));
+        main.keySet().removeAll(added.keySet());
+        done(server, post("/compact", Map.of()));
+        Core core = (fleet.cellOf("shop").equals("east") ? fleet.cell("east") : server).node().core();
+        KeyRange keys = core.graphs().find("default", "shop").orElseThrow().keys();
+        assertThat(core.store().versions().scan(keys, CommitTimestamp.MAX))
+                .noneMatch(each -> new String(each.value().orElse(new byte[0]), StandardCharsets.ISO_8859_1).contains(word));
     }
 
     /** One of two new people is left out. The review quotes them, so an erasure has to reach it. */

@@ -634,13 +634,18 @@ class IdempotencyTest {
 
     private void transfers(Map<String, Write> writes, String graph) {
         server.towns("idle");
+        for (String backup : List.of("/v1/graphs/idle/backup", "/v1/backups")) {
+            server.ended(server.post(backup, null).text("id"));
+        }
         for (String action : List.of("/backup", "/hibernate")) {
             writes.put(
                     graph + action,
                     new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
         }
         writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backup", ""));
-        put(
+        put(writes, "POST /v1/backups/check", "/v1/backups/check", Map.of(), Map.of("backup", "other"));
+ put(writes, graph + "/backup/check", "/v1/graphs/idle/backup/check", Map.of(), Map.of("backup", "other"));
+put(
                 writes,
                 "POST /v1/restores",
                 "/v1/restores",

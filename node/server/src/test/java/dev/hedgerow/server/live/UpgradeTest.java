@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * This build opens what each release has written: a data directory with an unfinished operation,
- * both kinds of backup, a hibernated graph and a dump. A release adds its fixture with {@code
+ * both kinds of backup, a hibernated graph, a dump, a table, a release and an erasure, and a cluster member whose store is behind its Raft log. A release adds its fixture with {@code
  * -Drelease=VERSION}, and nobody changes it afterwards.
  */
 @Timeout(120)
@@ -41,6 +41,20 @@ class UpgradeTest {
                     "CALL db.index.fulltext.queryNodes('texts', 'hawthorn') YIELD node RETURN node.id",
                     "CALL db.index.vector.queryNodes('near', 1, [0.0, 1.0]) YIELD node RETURN node.id");
 
+    private static final String TABLE =
+            """
+            {"TableName": "items", "BillingMode": "PAY_PER_REQUEST",
+             "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}, {"AttributeName": "size", "AttributeType": "N"}],
+             "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+             "GlobalSecondaryIndexes": [{"IndexName": "by-size", "Projection": {"ProjectionType": "ALL"},
+               "KeySchema": [{"AttributeName": "size", "KeyType": "HASH"}]}]}
+            """;
+
+    private static final String ITEM =
+            """
+            {"id": {"S": "ß"}, "size": {"N": "-1.5"}, "parts": {"L": [{"B": "AAE="}, {"M": {"ok": {"BOOL": true}}}]}}
+            """;
+
     @TempDir Path folder;
 
     static List<String> releases() throws IOException {
@@ -48,7 +62,8 @@ class UpgradeTest {
         if (release != null) {
             Path written = Files.createTempDirectory("release");
             write(written);
-            DurableFiles.delete(written.resolve("data/token"));
+            writeMember(written.resolve("member"));
+DurableFiles.delete(written.resolve("data/token"));
             zip(
                     "--create",
                     "--no-manifest",
@@ -110,6 +125,7 @@ class UpgradeTest {
             ok(node.post("/v1/graphs/notes/reviews", Map.of("from", "draft")));
             ok(node.post("/v1/users", Map.of("name", "noor", "password", "only for this fixture")));
             node.towns("towns");
+ writeTableReleaseAndErasure(node);
             succeed(node, "/v1/graphs/towns/hibernate");
             succeed(node, "/v1/graphs/notes/backup");
             succeed(node, "/v1/backups");
@@ -147,6 +163,39 @@ class UpgradeTest {
                                     "answers",
                                     answers(node, "notes"))));
         }
+    }
+
+    private static void writeTableReleaseAndErasure(LiveServer node) {
+        ok(node.post("/v1/tables/CreateTable", LiveServer.JSON.readTree(TABLE)));
+        GraphTour.await(node, () -> node.post("/v1/tables/DescribeTable", Map.of("TableName", "items")).body().contains("ACTIVE"));
+        ok(node.post("/v1/tables/PutItem", Map.of("TableName", "items", "Item", LiveServer.JSON.readTree(ITEM))));
+        node.towns("released");
+        ok(node.post("/v1/graphs/released/release", Map.of("action", "promote")));
+        cypher(node, "released", "main", "CREATE (:Town {code: 'C'})");
+        GraphTour.done(node, node.post("/v1/graphs/released/erase", Map.of("type", "Town", "key", List.of("A"))));
+    }
+
+    private static void checkTableReleaseAndErasure(LiveServer node) {
+        var query = Map.of("TableName", "items", "IndexName", "by-size");
+        assertThat(ok(node.post("/v1/tables/Scan", query)).json().get("Items")).containsExactly(LiveServer.JSON.readTree(ITEM));
+        assertThat(LiveFleet.towns(node, "released")).as("the release, without the erased town").isEqualTo("B");
+        ok(node.post("/v1/graphs/released/release", Map.of("action", "follow")));
+        assertThat(LiveFleet.towns(node, "released")).isEqualTo("B C");
+        assertThat(node.get("/v1/graphs/released/commits").body()).contains("from all history");
+    }
+
+    /** The graph is only in the Raft log, as after a power loss. */
+    private static void writeMember(Path folder) throws IOException {
+        Path store = folder.resolve("data/store");
+        Path earlier = folder.resolve("earlier.zip");
+        LiveServer.inCluster(folder).close();
+        zip("--create", "--no-manifest", "--file", earlier.toString(), "-C", store.toString(), ".");
+        try (var node = LiveServer.inCluster(folder)) {
+            node.towns("logged");
+        }
+        DurableFiles.delete(store);
+        zip("--extract", "--file", earlier.toString(), "--dir", store.toString());
+        DurableFiles.delete(earlier);
     }
 
     private static JsonNode answers(LiveServer node, String graph) {
@@ -188,6 +237,7 @@ class UpgradeTest {
             }
             assertThat(LiveFleet.towns(node, "towns")).isEqualTo("A B");
             assertThat(node.get("/v1/users").body()).contains("noor");
+ checkTableReleaseAndErasure(node);
             String review =
                     node.get("/v1/graphs/notes/reviews").json().at("/reviews/0/id").asString();
             ok(node.post("/v1/graphs/notes/reviews/%s/merge".formatted(review), Map.of()));
@@ -206,6 +256,13 @@ class UpgradeTest {
             succeed(node, "/v1/operations/%s/retry".formatted(expected.get("task").asString()));
         }
 
+        checkCopies(archive, expected);
+    }
+
+    private void checkCopies(Egress.Archive archive, JsonNode expected) throws IOException {
+        try (var node = LiveServer.inCluster(folder.resolve("member"))) {
+            assertThat(LiveFleet.towns(node, "logged")).isEqualTo("A B");
+        }
         Path fetched = Files.createDirectory(folder.resolve("fetched"));
         Archives.fetch(archive, "control", Optional.empty(), fetched);
         RestoredDataFolder.restore(fetched, folder.resolve("cell/data"), false);

@@ -1,0 +1,84 @@
+package dev.hedgerow.store.gc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.store.EveryStore;
+import dev.hedgerow.store.Key;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Store;
+import dev.hedgerow.store.StoreKind;
+import dev.hedgerow.store.Subspace;
+import dev.hedgerow.store.TransactionOptions;
+import dev.hedgerow.store.Tuple;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Versions that a tombstone gives up, in a scope that keeps its whole history. */
+final class DiscardTest {
+    private static final Subspace SPACE = new Subspace(100, "test");
+    private static final KeyRange ALL = KeyRange.all(SPACE);
+    private static final Key KEY = SPACE.key("key");
+
+    
+
+    /** Large, so that later versions are deltas. */
+    private static CommitTimestamp put(Store store, String value) {
+        return store.transact(TransactionOptions.DEFAULT, tx -> {
+            tx.put(KEY, Tuple.of(value, "x".repeat(5_000)));
+            return value;
+        }).stamp();
+    }
+
+    private static void discard(Store store, CommitTimestamp keptUpTo) {
+        store.transact(tx -> {
+            tx.discard(KEY, keptUpTo);
+            return keptUpTo;
+        });
+    }
+
+    private static List<String> texts(Iterable<Store.Version> versions) {
+        var texts = new ArrayList<String>();
+        versions.forEach(each -> texts.add(each.value().map(value -> Tuple.decode(value).string(0)).orElse("deleted")));
+        return texts;
+    }
+
+    private static List<String> collected(Store store) {
+        var _ = store.collect();
+        return texts(store.versions().scan(ALL, CommitTimestamp.MAX));
+    }
+
+    @EveryStore
+    void discardedVersionsOutlastOnlyTheSnapshotsFromBefore(StoreKind kind) {
+        try (var place = kind.place(); Store store = place.open()) {
+            store.transact(tx -> {
+                Store.Scope.create(tx, ALL);
+                return ALL;
+            });
+            CommitTimestamp first = put(store, "a");
+            CommitTimestamp second = put(store, "b");
+            store.transact(tx -> {
+                tx.protect(SPACE.key("name"), ALL, second);
+                return second;
+            });
+            put(store, "c");
+
+            try (var _ = store.snapshot()) {
+                discard(store, first);
+                assertThat(collected(store)).containsExactly("deleted", "c", "b", "a");
+                assertThat(texts(Store.Version.withoutDiscarded(store.versions().scan(ALL, CommitTimestamp.MAX)))).containsExactly("deleted", "a");
+            }
+
+            assertThat(collected(store)).containsExactly("deleted", "a");
+            try (var then = store.snapshot(ALL, first)) {
+                assertThat(then.get(KEY).orElseThrow().tuple().string(0)).isEqualTo("a");
+            }
+            assertThatThrownBy(() -> store.checksum(second)).hasMessageContaining("not kept any more");
+            discard(store, CommitTimestamp.ZERO);
+            assertThat(collected(store)).isEmpty();
+        }
+    }
+}
