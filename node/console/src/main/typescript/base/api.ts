@@ -430,6 +430,12 @@ export interface ChangedUser {
     unconfirmed?: string[];
 }
 
+/** A request to check an archived backup. */
+export interface CheckBackup {
+    /** Its id. Default: the newest. */
+    backup?: string;
+}
+
 /** A request to check a query without running it. */
 export interface CheckQuery {
     cypher: string;

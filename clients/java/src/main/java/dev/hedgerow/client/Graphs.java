@@ -236,7 +236,10 @@ public final class Graphs {
     /** Starts to read an archived backup completely: of a graph, or else of the node's cell. */
     public Operation checkBackup(Optional<String> graph, Optional<String> backup) {
         return graph.isPresent()
-                ? transport.call(ArchiveEndpoints.CHECK_GRAPH_BACKUP, new ArchiveEndpoints.CheckGraphBackupRequest(graph.get(), new Graph.CheckBackup(backup)))
+                ? transport.call(
+                        ArchiveEndpoints.CHECK_GRAPH_BACKUP,
+                        new ArchiveEndpoints.CheckGraphBackupRequest(
+                                graph.get(), new Graph.CheckBackup(backup)))
                 : transport.call(ArchiveEndpoints.CHECK_CELL_BACKUP, new Graph.CheckBackup(backup));
     }
 

@@ -34,13 +34,22 @@ public record Egress(
             Optional<String> address,
             AllowedLocations allowed,
             Optional<Duration> hibernateAfter,
-            Optional<Duration> backupInterval, Optional<Duration> checkInterval,
+            Optional<Duration> backupInterval,
+            Optional<Duration> checkInterval,
             Duration kept,
             ArchiveKeys keys,
             boolean isReadOnly) {
         /** For a restored copy, whose original still needs these archives. */
         public Archive readOnly() {
-            return new Archive(address, allowed, hibernateAfter, backupInterval, checkInterval, kept, keys, true);
+            return new Archive(
+                    address,
+                    allowed,
+                    hibernateAfter,
+                    backupInterval,
+                    checkInterval,
+                    kept,
+                    keys,
+                    true);
         }
 
         /** A directory below the address; fails with WRONG_STATE if there is none. */

@@ -61,7 +61,9 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
             String cell,
             String instance,
             int updated,
-            int failed, int absent, int unplaced,
+            int failed,
+            int absent,
+            int unplaced,
             List<String> updatedGraphs,
             List<String> failedGraphs,
             List<String> unplacedGraphs,
@@ -138,7 +140,8 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                                                 String.join(". ", report.problems()))));
         if (!report.problems().isEmpty()) {
             throw HedgerowException.of(
-                    report.absent() > 0 ? Failure.CORRUPT : Failure.PRECONDITION_FAILED, "%s serves %d graphs of the cell %s. %s"
+                    report.absent() > 0 ? Failure.CORRUPT : Failure.PRECONDITION_FAILED,
+                    "%s serves %d graphs of the cell %s. %s"
                             .formatted(
                                     to,
                                     report.updated(),
@@ -217,7 +220,9 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                 request.cellName(),
                 request.to(),
                 updated.size(),
-                failed.size(), absent.size(), stored.size(),
+                failed.size(),
+                absent.size(),
+                stored.size(),
                 first(updated),
                 first(failed),
                 first(stored),

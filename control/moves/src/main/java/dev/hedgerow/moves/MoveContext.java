@@ -127,7 +127,9 @@ record MoveContext(
 
     /** The next step of a retained copy deletes it, so a wrong clock must not make it older. */
     boolean isOlder(Custody row, Duration age) {
-        return !row.since().plus(age).isAfter(row.state() == State.RETAINED ? store.expiryTime() : store.time());
+        return !row.since()
+                .plus(age)
+                .isAfter(row.state() == State.RETAINED ? store.expiryTime() : store.time());
     }
 
     void reached(Moves.Step step) {

@@ -110,7 +110,9 @@ final class TableSchemaCodec {
     static TableSchema decode(Tuple row) {
         if (row.number(0) != FORMAT) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "The row of a table has the format %d, which a newer release has written: upgrade this node".formatted(row.number(0)));
+                    Failure.WRONG_STATE,
+                    "The row of a table has the format %d, which a newer release has written: upgrade this node"
+                            .formatted(row.number(0)));
         }
         var indexes = new ArrayList<IndexSchema>();
         Tuple encoded = row.tuple(6);

@@ -149,7 +149,7 @@ class MergeModelTest {
         private final List<String> story = new ArrayList<>();
         private final Set<String> seen = new HashSet<>();
         private final boolean evolves;
- private final boolean forgets;
+        private final boolean forgets;
         private int versions;
         private int merged;
         private int refused;
@@ -167,7 +167,7 @@ class MergeModelTest {
             this.random = random;
             this.context = context;
             evolves = random.nextInt(3) > 0;
- forgets = random.nextBoolean();
+            forgets = random.nextBoolean();
             var environment = Environment.system();
             graphs = new Graphs(store, environment, limits, new CypherExpressions(environment));
             graph =
@@ -196,7 +196,7 @@ class MergeModelTest {
         }
 
         void play() {
-            
+
             try {
                 for (int step = 0; step < STEPS; step++) {
                     String branch = one();
@@ -222,7 +222,7 @@ class MergeModelTest {
                     }
                 }
                 collect();
-heads.keySet().forEach(this::check);
+                heads.keySet().forEach(this::check);
                 heads.keySet().forEach(this::checkHistory);
                 tags.forEach(this::checkTag);
                 checkCopies();
@@ -240,11 +240,14 @@ heads.keySet().forEach(this::check);
         }
 
         /** With the whole history, it removes only what deleted branches have discarded. */
-private void collect() {
+        private void collect() {
             if (forgets) {
                 story.add("the retention passes");
                 var _ = store.collect();
-                collected = true; } else { var _ = store.versions().compact(graph.keys(), _ -> {}); }
+                collected = true;
+            } else {
+                var _ = store.versions().compact(graph.keys(), _ -> {});
+            }
         }
 
         private void fork(String name, String from) {

@@ -75,15 +75,19 @@ public interface ArchiveEndpoints {
      * checksums. Its output has {@code backup}, {@code chunks} and {@code bytes}.
      */
     Endpoint<CheckGraphBackupRequest, Operation> CHECK_GRAPH_BACKUP =
-            Endpoint.post("/v1/graphs/{graph}/backup/check", CheckGraphBackupRequest.class, Operation.class).withStatus(202);
+            Endpoint.post(
+                            "/v1/graphs/{graph}/backup/check",
+                            CheckGraphBackupRequest.class,
+                            Operation.class)
+                    .withStatus(202);
 
     record CheckGraphBackupRequest(String graph, Graph.CheckBackup body) {}
 
     /** The same check for a backup of this node's cell. */
     Endpoint<Graph.CheckBackup, Operation> CHECK_CELL_BACKUP =
-            Endpoint.post("/v1/backups/check", Graph.CheckBackup.class, Operation.class).withStatus(202).at(Site.NODE);
-
-    
+            Endpoint.post("/v1/backups/check", Graph.CheckBackup.class, Operation.class)
+                    .withStatus(202)
+                    .at(Site.NODE);
 
     /**
      * The archived backups of the graphs that have had a name, or else those of this node's cell.

@@ -1,7 +1,5 @@
 package dev.hedgerow.archives;
 
-import java.util.TreeMap;
-import java.util.Map;
 import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.egress.Location;
@@ -18,8 +16,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.zip.Deflater;
@@ -116,7 +116,7 @@ record ArchiveFiles(ArchiveKeys keys, String directory, Location location) {
             location.delete(name);
             throw damaged(name);
         }
- return object.length;
+        return object.length;
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.hedgerow.archives;
 
-import java.util.Map;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.egress.Egress;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,13 +40,22 @@ public final class ArchiveInspection {
     /**
      * Reads the index of each hibernated graph, and the newest manifest of the cell and of each
      * graph, and looks for their objects in a listing.
- */ static NodeStatus.Archive of(Core core) {
+     */
+    static NodeStatus.Archive of(Core core) {
         return new ArchiveInspection(core).inspect();
     }
 
     private NodeStatus.Archive inspect() {
-        BackupCheck.failures(core).entrySet().stream().limit(PROBLEMS_MAX / 2)
-                .forEach(each -> problems.add("The last 'backup check' of %s has failed: %s".formatted(each.getKey().equals(CellBackup.CELL) ? "the cell" : each.getKey(), each.getValue())));
+        BackupCheck.failures(core).entrySet().stream()
+                .limit(PROBLEMS_MAX / 2)
+                .forEach(each ->
+                        problems.add(
+                                "The last 'backup check' of %s has failed: %s"
+                                        .formatted(
+                                                each.getKey().equals(CellBackup.CELL)
+                                                        ? "the cell"
+                                                        : each.getKey(),
+                                                each.getValue())));
         if (archive.address().isPresent()) {
             attempt("New archives", () -> ArchiveFiles.requireKey(archive));
             series("The backups of the cell", BackupSeries.ofCell(archive, CellBackup.name(core)));
@@ -81,7 +90,10 @@ public final class ArchiveInspection {
                 what,
                 () -> {
                     needed.addAll(series.keys());
-                    series.list().stream().findFirst().ifPresent(newest -> series.requireChunks(newest, series.manifest(newest)));
+                    series.list().stream()
+                            .findFirst()
+                            .ifPresent(newest ->
+                                    series.requireChunks(newest, series.manifest(newest)));
                 });
     }
 

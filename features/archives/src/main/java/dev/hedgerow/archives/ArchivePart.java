@@ -19,7 +19,9 @@ record ArchivePart(Store store, Hibernation hibernation) implements GraphPart {
 
     @Override
     public List<KeyRange> keys(GraphId graph) {
-        return List.of(GraphBackup.keys(graph.value()), KeyRange.single(BackupCheck.FAILED.key(graph.value())));
+        return List.of(
+                GraphBackup.keys(graph.value()),
+                KeyRange.single(BackupCheck.FAILED.key(graph.value())));
     }
 
     @Override

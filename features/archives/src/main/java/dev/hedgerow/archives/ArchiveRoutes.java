@@ -34,8 +34,10 @@ final class ArchiveRoutes {
                         .needs(Privilege.ADMINISTER, "back up a graph"),
                 Route.of(ArchiveEndpoints.BACK_UP_CELL, (call, _) -> backUpCell(call))
                         .needs(Privilege.ADMINISTER, "back up a cell"),
-                Route.of(ArchiveEndpoints.CHECK_GRAPH_BACKUP, this::checkBackup).needs(Privilege.ADMINISTER, "check a backup"),
-                Route.of(ArchiveEndpoints.CHECK_CELL_BACKUP, this::checkCellBackup).needs(Privilege.ADMINISTER, "check a backup of a cell"),
+                Route.of(ArchiveEndpoints.CHECK_GRAPH_BACKUP, this::checkBackup)
+                        .needs(Privilege.ADMINISTER, "check a backup"),
+                Route.of(ArchiveEndpoints.CHECK_CELL_BACKUP, this::checkCellBackup)
+                        .needs(Privilege.ADMINISTER, "check a backup of a cell"),
                 Route.of(ArchiveEndpoints.LIST_BACKUPS, this::backups),
                 Route.of(
                                 ArchiveEndpoints.CHECK_ARCHIVE,
@@ -72,11 +74,16 @@ final class ArchiveRoutes {
     }
 
     private Operation checkBackup(Call call, ArchiveEndpoints.CheckGraphBackupRequest request) {
-        return operations.show(call.principal(), archives.checkBackup(call.principal(), request.graph(), request.body().backup(), call.key()));
+        return operations.show(
+                call.principal(),
+                archives.checkBackup(
+                        call.principal(), request.graph(), request.body().backup(), call.key()));
     }
 
     private Operation checkCellBackup(Call call, Graph.CheckBackup request) {
-        return operations.show(call.principal(), archives.checkCellBackup(call.principal(), request.backup(), call.key()));
+        return operations.show(
+                call.principal(),
+                archives.checkCellBackup(call.principal(), request.backup(), call.key()));
     }
 
     private Operation backUpCell(Call call) {

@@ -1,23 +1,21 @@
 package dev.hedgerow.archives;
 
-import java.io.InputStream;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.graph.Branch;
-import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +32,13 @@ final class ArchiveUseCases {
     private final BackupCheck backupCheck;
 
     ArchiveUseCases(
-            Core core, HibernateGraph hibernate, GraphBackup graphBackup, CellBackup cellBackup, BackupCheck backupCheck) { this.core = core;
- this.backupCheck = backupCheck;
+            Core core,
+            HibernateGraph hibernate,
+            GraphBackup graphBackup,
+            CellBackup cellBackup,
+            BackupCheck backupCheck) {
+        this.core = core;
+        this.backupCheck = backupCheck;
         this.hibernate = hibernate;
         this.graphBackup = graphBackup;
         this.cellBackup = cellBackup;
@@ -50,11 +53,18 @@ final class ArchiveUseCases {
                             Actions.requireMain("backup", branch);
                             return new GraphBackup.Request(
                                     archived(principal, "back up a graph", graph),
-                                    Optional.empty()); });
-        core.actions().add("check-backup", backupCheck, (principal, graph, branch) -> {
-            Actions.requireMain("check-backup", branch);
-            return new BackupCheck.Request(Optional.of(archived(principal, "check a backup", graph)), Optional.empty());
-        });
+                                    Optional.empty());
+                        });
+        core.actions()
+                .add(
+                        "check-backup",
+                        backupCheck,
+                        (principal, graph, branch) -> {
+                            Actions.requireMain("check-backup", branch);
+                            return new BackupCheck.Request(
+                                    Optional.of(archived(principal, "check a backup", graph)),
+                                    Optional.empty());
+                        });
     }
 
     /** The id of a graph that the caller may write to the archive location. */
@@ -117,22 +127,37 @@ final class ArchiveUseCases {
     }
 
     /** Starts to read a backup of a graph completely, by default the newest. */
-    public OperationId checkBackup(Principal principal, String graph, Optional<String> backup, Optional<String> key) {
-        return check(principal, new BackupCheck.Request(Optional.of(archived(principal, "check a backup", graph)), backup), key);
+    public OperationId checkBackup(
+            Principal principal, String graph, Optional<String> backup, Optional<String> key) {
+        return check(
+                principal,
+                new BackupCheck.Request(
+                        Optional.of(archived(principal, "check a backup", graph)), backup),
+                key);
     }
 
     /** The same for a backup of this cell. */
-    public OperationId checkCellBackup(Principal principal, Optional<String> backup, Optional<String> key) {
+    public OperationId checkCellBackup(
+            Principal principal, Optional<String> backup, Optional<String> key) {
         authorizer.checkOperator(principal, Privilege.ADMINISTER, "check a backup of a cell");
         return check(principal, new BackupCheck.Request(Optional.empty(), backup), key);
     }
 
-    private OperationId check(Principal principal, BackupCheck.Request request, Optional<String> key) {
+    private OperationId check(
+            Principal principal, BackupCheck.Request request, Optional<String> key) {
         // a mistyped id must not raise the alert
         if (key.flatMap(each -> core.once().anyResult(principal, each)).isEmpty()) {
             var _ = backupCheck.find(request);
         }
-        return core.once().enqueue(principal, key, "check the backup %s of %s".formatted(request.backup().orElse(""), request.subject()), core.operations(), backupCheck, request);
+        return core.once()
+                .enqueue(
+                        principal,
+                        key,
+                        "check the backup %s of %s"
+                                .formatted(request.backup().orElse(""), request.subject()),
+                        core.operations(),
+                        backupCheck,
+                        request);
     }
 
     /** The backups of all graphs that have had a name, or else those of this cell, newest first. */

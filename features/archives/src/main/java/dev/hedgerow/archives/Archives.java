@@ -55,7 +55,7 @@ public final class Archives implements Feature {
         graphBackup = new GraphBackup(core);
         cellBackup = new CellBackup(core, id);
         backupCheck = new BackupCheck(core);
-export = new ExportGraph(core);
+        export = new ExportGraph(core);
         core.graphs()
                 .onUse(graph -> {
                     idle.use(graph);
@@ -63,7 +63,8 @@ export = new ExportGraph(core);
                 });
         core.catalog().onHibernated(Hibernation::outline);
         OperationUseCases operations = core.operationUseCases();
-        operations.addGraphKinds(ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
+        operations.addGraphKinds(
+                ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
         var archives = new ArchiveUseCases(core, hibernate, graphBackup, cellBackup, backupCheck);
         var exports = new ExportUseCases(core, core.authorizer(), core.once(), core.rows(), export);
         routes =
@@ -91,8 +92,8 @@ export = new ExportGraph(core);
     @Override
     public void start() {
         var origin = Origin.of("backups", AccessTokens.TENANT);
- cellBackup.schedule(origin);
- backupCheck.schedule(origin);
+        cellBackup.schedule(origin);
+        backupCheck.schedule(origin);
         Egress.Archive archive = core.egress().archive();
         if (archive.address().isEmpty()) {
             return;
@@ -110,7 +111,7 @@ export = new ExportGraph(core);
                                             .map(_ ->
                                                     CellBackup.last(core.store()).orElse(started));
                             graphsBackedUp = graphBackup.scheduled();
- failedChecks = BackupCheck.failures(core).size();
+                            failedChecks = BackupCheck.failures(core).size();
                             return false;
                         }));
         chores.add(
@@ -166,7 +167,7 @@ export = new ExportGraph(core);
      * @param graphBackup the highest age among the graphs with scheduled backups
      * @param overdueGraphs those of them that have missed three
      * @param failedChecks the graphs, and the cell, whose last check of a backup has failed
- */
+     */
     public record Figures(
             int hibernated,
             long woken,
@@ -174,7 +175,8 @@ export = new ExportGraph(core);
             Optional<Duration> cellBackup,
             Optional<Duration> graphBackup,
             Optional<Duration> backupInterval,
-            int overdueGraphs, int failedChecks) {}
+            int overdueGraphs,
+            int failedChecks) {}
 
     public Figures figures() {
         Function<Instant, Duration> age = since -> Duration.between(since, core.store().time());
@@ -185,7 +187,8 @@ export = new ExportGraph(core);
                 cellBackedUp.map(age),
                 graphsBackedUp.oldest().map(age),
                 core.egress().archive().backupInterval(),
-                graphsBackedUp.overdue(), failedChecks);
+                graphsBackedUp.overdue(),
+                failedChecks);
     }
 
     /** Downloads a backup of a cell into an empty directory, without a node. Returns its id. */

@@ -1,7 +1,5 @@
 package dev.hedgerow.archives;
 
-import java.util.TreeMap;
-import java.util.Map;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.JsonRecords;
 import dev.hedgerow.egress.Egress;
@@ -19,8 +17,10 @@ import dev.hedgerow.operations.Target;
 import dev.hedgerow.store.Store;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Operation that downloads every chunk of an archived backup and verifies it, like {@code restic
@@ -33,7 +33,8 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
     static final String KIND = "check-backup";
 
     /** The message of the last check, if that has failed; by the id of the graph, or "cell". */
-    static final JsonRecords<String> FAILED = new JsonRecords<>(Archives.SPACE, "failed-check", String.class);
+    static final JsonRecords<String> FAILED =
+            new JsonRecords<>(Archives.SPACE, "failed-check", String.class);
 
     /**
      * The stored request.
@@ -53,7 +54,9 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
     /** The failed checks of the cell, and of the graphs that are not deleted. */
     static Map<String, String> failures(Core core) {
         var failures = new TreeMap<>(FAILED.all(core.store()));
-        failures.keySet().removeIf(each -> GraphId.matches(each) && core.graphs().find(new GraphId(each)).isEmpty());
+        failures.keySet()
+                .removeIf(each ->
+                        GraphId.matches(each) && core.graphs().find(new GraphId(each)).isEmpty());
         return failures;
     }
 
@@ -66,8 +69,15 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
         Egress.Archive archive = core.egress().archive();
         var schedules = new Schedules(core.operations());
         if (archive.checkInterval().isPresent()) {
-            var plan = new Schedule.Plan(archive.checkInterval().get(), Schedule.Overlap.SKIP, 1_000);
-            var _ = schedules.put(KIND, this, new Request(Optional.empty(), Optional.empty()), plan, origin);
+            var plan =
+                    new Schedule.Plan(archive.checkInterval().get(), Schedule.Overlap.SKIP, 1_000);
+            var _ =
+                    schedules.put(
+                            KIND,
+                            this,
+                            new Request(Optional.empty(), Optional.empty()),
+                            plan,
+                            origin);
         } else if (archive.address().isPresent() && schedules.find(KIND).isPresent()) {
             schedules.remove(KIND);
         }
@@ -86,13 +96,16 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
     @Override
     public List<Target> targets(Request request) {
         Target own = Target.exclusive("backup-check", request.subject());
-        return request.graph().map(id -> List.of(Target.shared("graph", id), own)).orElse(List.of(own));
+        return request.graph()
+                .map(id -> List.of(Target.shared("graph", id), own))
+                .orElse(List.of(own));
     }
 
     @Override
     public RetryPolicy retry() {
         RetryPolicy standard = RetryPolicy.STANDARD;
-        return new RetryPolicy(standard.attempts(), standard.first(), standard.max(), Set.of(Failure.CORRUPT));
+        return new RetryPolicy(
+                standard.attempts(), standard.first(), standard.max(), Set.of(Failure.CORRUPT));
     }
 
     @Override
@@ -108,11 +121,17 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
         } catch (HedgerowException e) {
             // a cancellation says nothing about the backup
             steps.progress().check();
-            var _ = core.store().transact(tx -> {
-                // nothing would remove the record of a graph that is gone
- var _ = request.graph().map(id -> core.graphs().entry(tx, new GraphId(id)));
-                return FAILED.put(tx, request.subject(), String.valueOf(e.getMessage()));
-            });
+            var _ =
+                    core.store()
+                            .transact(tx -> {
+                                // nothing would remove the record of a graph that is gone
+                                var _ =
+                                        request.graph()
+                                                .map(id ->
+                                                        core.graphs().entry(tx, new GraphId(id)));
+                                return FAILED.put(
+                                        tx, request.subject(), String.valueOf(e.getMessage()));
+                            });
             throw e;
         }
     }
@@ -146,8 +165,11 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
             }
         } catch (HedgerowException e) {
             if (!series.list().contains(backup)) {
-                throw HedgerowException.causedBy(e, Failure.NOT_FOUND,
-                        "The backup %s was thinned during its check: check one from 'hedgerow backup create', which stays".formatted(backup));
+                throw HedgerowException.causedBy(
+                        e,
+                        Failure.NOT_FOUND,
+                        "The backup %s was thinned during its check: check one from 'hedgerow backup create', which stays"
+                                .formatted(backup));
             }
             throw e;
         }

@@ -22,8 +22,9 @@ record BackupRetention(Duration kept, Instant now) {
 
     /**
      * @param earlier the ids of the backups before the new one, newest first
- * @param at the time of the new one
- */ boolean isDue(List<String> earlier, Instant at) {
+     * @param at the time of the new one
+     */
+    boolean isDue(List<String> earlier, Instant at) {
         return earlier.isEmpty()
                 || isOlder(earlier.getLast(), kept)
                 || BackupSeries.time(earlier.getFirst()).getEpochSecond() / PERIOD_SECONDS

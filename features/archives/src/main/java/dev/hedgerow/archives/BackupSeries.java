@@ -1,10 +1,10 @@
 package dev.hedgerow.archives;
 
-import java.nio.charset.StandardCharsets;
 import dev.hedgerow.egress.ArchiveKeys;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -46,14 +46,22 @@ record BackupSeries(Egress.Archive archive, String directory) {
      * @param key the id of the key that names and encrypts its chunks
      * @param sha256 of the pieces; absent in the manifests of early builds
      */
-    record Manifest(int format, long number, Optional<String> key, List<Piece> pieces, Optional<String> sha256) {
+    record Manifest(
+            int format,
+            long number,
+            Optional<String> key,
+            List<Piece> pieces,
+            Optional<String> sha256) {
         static Manifest of(long number, Optional<String> key, List<Piece> pieces) {
             return new Manifest(FORMAT, number, key, pieces, Optional.of(sum(pieces)));
         }
 
         private static String sum(List<Piece> pieces) {
             return ArchiveFiles.sha256(
-                    pieces.stream().map(each -> each.label() + "\n" + each.sha256() + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+                    pieces.stream()
+                            .map(each -> each.label() + "\n" + each.sha256() + "\n")
+                            .collect(Collectors.joining())
+                            .getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -121,7 +129,8 @@ record BackupSeries(Egress.Archive archive, String directory) {
 
     /** The same among the backups of an owner. */
     String require(Optional<String> backup, Optional<String> owner) {
-        return list().stream().filter(each -> owner.map(owner(each)::equals).orElse(true))
+        return list().stream()
+                .filter(each -> owner.map(owner(each)::equals).orElse(true))
                 .filter(each -> backup.map(each::equals).orElse(true))
                 .findFirst()
                 .orElseThrow(() ->
@@ -141,7 +150,10 @@ record BackupSeries(Egress.Archive archive, String directory) {
             Manifest manifest =
                     JsonMapper.shared()
                             .readValue(manifests().readUncompressed(backup + JSON), Manifest.class);
-            if (manifest.format() == FORMAT && archive.keys().reads(manifest.key()) && manifest.sha256().stream().allMatch(sum -> sum.equals(Manifest.sum(manifest.pieces())))) {
+            if (manifest.format() == FORMAT
+                    && archive.keys().reads(manifest.key())
+                    && manifest.sha256().stream()
+                            .allMatch(sum -> sum.equals(Manifest.sum(manifest.pieces())))) {
                 return manifest;
             }
         } catch (JacksonException _) {
@@ -179,7 +191,10 @@ record BackupSeries(Egress.Archive archive, String directory) {
     }
 
     void put(String backup, Manifest manifest) {
-        var _ = manifests().writeUncompressed(backup + JSON, JsonMapper.shared().writeValueAsBytes(manifest));
+        var _ =
+                manifests()
+                        .writeUncompressed(
+                                backup + JSON, JsonMapper.shared().writeValueAsBytes(manifest));
     }
 
     /** Leaves its chunks. */

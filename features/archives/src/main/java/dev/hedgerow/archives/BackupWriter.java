@@ -1,7 +1,5 @@
 package dev.hedgerow.archives;
 
-import java.util.HashMap;
-import java.util.Map;
 import dev.hedgerow.archives.BackupSeries.Manifest;
 import dev.hedgerow.archives.BackupSeries.Piece;
 import dev.hedgerow.egress.ArchiveKeys;
@@ -10,9 +8,11 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -64,11 +64,13 @@ final class BackupWriter {
             BackupSeries series,
             String owner,
             Instant at,
-            boolean isManual, boolean scrubsAll, LongConsumer progress) {
+            boolean isManual,
+            boolean scrubsAll,
+            LongConsumer progress) {
         ArchiveFiles.beginWrite(series.archive(), owner);
         this.series = series;
         this.at = at;
- this.scrubsAll = scrubsAll;
+        this.scrubsAll = scrubsAll;
         this.progress = progress;
         keys = series.archive().keys();
         chunks = series.chunks(owner);
@@ -81,8 +83,11 @@ final class BackupWriter {
         previous = last.map(BackupSeries::time).orElse(at);
         Optional<Manifest> manifest = last.flatMap(this::intact);
         number = manifest.map(Manifest::number).orElse(0L);
-        manifest.filter(each -> each.key().equals(keys.current())).map(Manifest::pieces).orElse(List.of())
-                .forEach(piece -> piece.stored().ifPresent(size -> recorded.put(piece.sha256(), size)));
+        manifest.filter(each -> each.key().equals(keys.current()))
+                .map(Manifest::pieces)
+                .orElse(List.of())
+                .forEach(piece ->
+                        piece.stored().ifPresent(size -> recorded.put(piece.sha256(), size)));
         present = chunks.sizes();
     }
 
@@ -99,20 +104,25 @@ final class BackupWriter {
     }
 
     /** Adds a piece with a known sum. Its content is read only if the archive needs it. */
-    void addRemembered(String label, String sum, int length, Supplier<byte[]> content) { long phase = HexFormat.fromHexDigitsToLong(sum, 0, 12);
+    void addRemembered(String label, String sum, int length, Supplier<byte[]> content) {
+        long phase = HexFormat.fromHexDigitsToLong(sum, 0, 12);
         boolean scrubs =
                 (previous.toEpochMilli() + phase) / SCRUB_MILLIS
                         != (at.toEpochMilli() + phase) / SCRUB_MILLIS;
-        add(label, sum, length, scrubs, content); }
+        add(label, sum, length, scrubs, content);
+    }
 
-    private void add(String label, String sum, int length, boolean scrubs, Supplier<byte[]> content) {
+    private void add(
+            String label, String sum, int length, boolean scrubs, Supplier<byte[]> content) {
         bytes += length;
         progress.accept(bytes);
         String name = keys.name(keys.current(), sum);
         Long size = used.get(name);
         if (size == null) {
             size = present.get(name);
-            if (size == null || ((scrubs || scrubsAll || !size.equals(recorded.get(sum))) && isDamaged(name, sum))) {
+            if (size == null
+                    || ((scrubs || scrubsAll || !size.equals(recorded.get(sum)))
+                            && isDamaged(name, sum))) {
                 size = chunks.write(name, content.get());
                 uploaded += length;
             }
@@ -147,7 +157,8 @@ final class BackupWriter {
         series.put(id, Manifest.of(number + 1, keys.current(), pieces));
         Set<String> unused = sizes.keySet();
         unused.removeAll(used.keySet());
-        var retention = new BackupRetention(series.archive().kept(), expiry.isBefore(at) ? expiry : at);
+        var retention =
+                new BackupRetention(series.archive().kept(), expiry.isBefore(at) ? expiry : at);
         if (retention.isDue(earlier, at)) {
             var retained = new HashSet<>(retention.retained(earlier));
             earlier.stream().filter(each -> !retained.contains(each)).forEach(series::delete);

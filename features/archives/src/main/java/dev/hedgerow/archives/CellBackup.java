@@ -144,22 +144,25 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                         series,
                         owner,
                         store.time(),
-                        request.manual().orElse(false), BackupCheck.hasFailed(store, CELL),
+                        request.manual().orElse(false),
+                        BackupCheck.hasFailed(store, CELL),
                         bytes -> steps.progress().at(bytes, "bytes"));
         try {
             checkpoint(series, writer);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The checkpoint of the store cannot be read");
         }
-        return writer.finish(store.expiryTime(), retained ->
-                Copies.forgetBackups(
-                        store,
-                        place(series),
-                        id ->
-                                id.startsWith(owner + "/")
-                                        && !retained.contains(id)
-                                        && BackupSeries.time(id)
-                                                .isBefore(BackupSeries.time(writer.id()))));
+        return writer.finish(
+                store.expiryTime(),
+                retained ->
+                        Copies.forgetBackups(
+                                store,
+                                place(series),
+                                id ->
+                                        id.startsWith(owner + "/")
+                                                && !retained.contains(id)
+                                                && BackupSeries.time(id)
+                                                        .isBefore(BackupSeries.time(writer.id()))));
     }
 
     private static String place(BackupSeries series) {
@@ -209,16 +212,22 @@ public final class CellBackup implements OperationType<CellBackup.Request> {
                 chunks.add(writer.add(label, read(file, from, length)));
             } else {
                 String chunk = known.get(i);
- writer.addRemembered(label, chunk, length, () -> verified(label, chunk, read(file, from, length)));
+                writer.addRemembered(
+                        label,
+                        chunk,
+                        length,
+                        () -> verified(label, chunk, read(file, from, length)));
             }
         }
         return chunks;
     }
 
-    private static byte[] verified(String label, String sum, byte[] content) { if (!ArchiveFiles.sha256(content).equals(sum)) {
+    private static byte[] verified(String label, String sum, byte[] content) {
+        if (!ArchiveFiles.sha256(content).equals(sum)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
-                    "The file %s of this node has changed on its disk: replace the member, or restore a backup".formatted(label));
+                    "The file %s of this node has changed on its disk: replace the member, or restore a backup"
+                            .formatted(label));
         }
         return content;
     }

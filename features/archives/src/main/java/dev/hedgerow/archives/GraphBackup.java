@@ -94,7 +94,14 @@ public record GraphBackup(Core core) implements OperationType<GraphBackup.Reques
      */
     public BackupSeries.Written write(
             Graph graph, Instant at, boolean isManual, LongConsumer progress) {
-        var writer = new BackupWriter(series(graph), graph.id().value(), at, isManual, BackupCheck.hasFailed(core.store(), graph.id().value()), progress);
+        var writer =
+                new BackupWriter(
+                        series(graph),
+                        graph.id().value(),
+                        at,
+                        isManual,
+                        BackupCheck.hasFailed(core.store(), graph.id().value()),
+                        progress);
         core.graphs().dump(graph, core.engine().parts().attachments(), line -> split(line, writer));
         return writer.finish(core.store().expiryTime(), _ -> {});
     }

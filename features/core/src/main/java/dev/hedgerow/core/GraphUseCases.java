@@ -1,6 +1,5 @@
 package dev.hedgerow.core;
 
-import java.time.Instant;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Placement;
@@ -33,6 +32,7 @@ import dev.hedgerow.query.Freshness;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -191,7 +191,12 @@ public final class GraphUseCases {
     }
 
     /** {@link #loadDump}, with main at its state of a time before the graph gets its name. */
-    public Summary loadDumpAt(Principal principal, String name, InputStream dump, Instant time, Optional<String> key) {
+    public Summary loadDumpAt(
+            Principal principal,
+            String name,
+            InputStream dump,
+            Instant time,
+            Optional<String> key) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
         try {
             return summary(creation.loadDump(principal, name, dump, Optional.of(time), key));

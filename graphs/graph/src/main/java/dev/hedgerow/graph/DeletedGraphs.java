@@ -124,7 +124,9 @@ public final class DeletedGraphs {
         tx.unprotect(GraphKeys.all(deleted.id()));
     }
 
-    /** Gives up a graph that was never in the catalog. The caller then calls {@link #removeRows}. */
+    /**
+     * Gives up a graph that was never in the catalog. The caller then calls {@link #removeRows}.
+     */
     public void abandonUnlisted(Transaction tx, CatalogEntry graph) {
         GraphId id = graph.id();
         tx.delete(GraphKeys.unlisted(id));

@@ -1,9 +1,9 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.graph.branch.DroppedBranches;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
+import dev.hedgerow.graph.branch.DroppedBranches;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
 import dev.hedgerow.graph.branch.Tags;
@@ -303,8 +303,9 @@ public final class Graph {
                 .store()
                 .transact(tx -> {
                     branches.delete(tx, name);
-                    return name; });
- purgeDeletedBranches();
+                    return name;
+                });
+        purgeDeletedBranches();
     }
 
     /**

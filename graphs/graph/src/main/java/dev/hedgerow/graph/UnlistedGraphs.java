@@ -22,10 +22,25 @@ public final class UnlistedGraphs {
      *
      * @param name the one that the graph is to get
      */
-    public static void revert(Graphs.Staged dump, String tenant, String name, MergeRequest.RevertTo request, MergeRequest.Progress progress) {
-        ((StagedDump) dump.rows).revert(
-                created -> Graphs.encode(new CatalogEntry(dump.rows.id(), tenant, name, created, request.actor()), Optional.empty()),
-                request, progress);
+    public static void revert(
+            Graphs.Staged dump,
+            String tenant,
+            String name,
+            MergeRequest.RevertTo request,
+            MergeRequest.Progress progress) {
+        ((StagedDump) dump.rows)
+                .revert(
+                        created ->
+                                Graphs.encode(
+                                        new CatalogEntry(
+                                                dump.rows.id(),
+                                                tenant,
+                                                name,
+                                                created,
+                                                request.actor()),
+                                        Optional.empty()),
+                        request,
+                        progress);
     }
 
     /** The first page of the unlisted graphs, with the names that they are to get. */

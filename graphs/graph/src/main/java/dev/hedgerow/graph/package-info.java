@@ -31,6 +31,7 @@
  * 'graphs' tenant actor                      counter: those that the actor has created
  * 'graph' graph                              tenant, name, actor, created, deleted or null
  * 'deleted' tenant graph                     when a graph was deleted that can be undeleted
+ * 'unlisted' graph                           as 'graph', while a restored graph has no name yet
  * graph 'v' version                          schema, as {@code Schemas.encode}
  * graph 'vp' version                         the versions from which it was made: one, or two merged
  * graph 'b' name                             number, schema version, actor, created,
@@ -41,7 +42,9 @@
  * graph 'bq'                                 at the last count for a quota: that number, the branches,
  *                                            and the most of one actor
  * graph 'bk' branch                          name and row of a deleted branch that can be a merge base
- * graph 'bd' branch                          a deleted branch whose rows are yet to be removed
+ * graph 'bd' branch                          a dropped branch whose rows are yet to be removed: the
+ *                                            stamp up to which its versions stay
+ * graph 'bm' holder branch                   the same stamp, while only the holder's history reads it
  * graph 'bh' name                            the row of a branch while its graph is deleted
  * graph 'ee'                                 counter: the epoch, which grows when old commits change
  * graph 'ef'                                 fencing token of erasures

@@ -2,8 +2,8 @@ package dev.hedgerow.graph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.EntityKey.NodeKey;
+import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -41,16 +41,23 @@ final class DeletedBranchTest {
     }
 
     private static void merge(TestGraph test, String from, String into) {
-        var request = MergeRequest.of(from, into, "ann").otherwise(new MergeRequest.Resolution.Theirs());
-        assertThat(test.graph.merge(request)).isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
+        var request =
+                MergeRequest.of(from, into, "ann").otherwise(new MergeRequest.Resolution.Theirs());
+        assertThat(test.graph.merge(request))
+                .isInstanceOfAny(MergeOutcome.Merged.class, MergeOutcome.UpToDate.class);
     }
 
     /** The markers in all stored versions of a graph. */
     private static Set<String> stored(Store store, Graph graph) {
         var markers = new TreeSet<String>();
         for (Store.Version each : store.versions().scan(graph.keys(), CommitTimestamp.MAX)) {
-            MARKER.matcher(new String(each.value().orElse(new byte[0]), StandardCharsets.ISO_8859_1))
-                    .results().map(found -> found.group(1)).filter(found -> found.length() > 2).forEach(markers::add);
+            MARKER.matcher(
+                            new String(
+                                    each.value().orElse(new byte[0]), StandardCharsets.ISO_8859_1))
+                    .results()
+                    .map(found -> found.group(1))
+                    .filter(found -> found.length() > 2)
+                    .forEach(markers::add);
         }
         return markers;
     }
@@ -97,7 +104,16 @@ final class DeletedBranchTest {
             test.graph.deleteBranch("agent");
 
             assertThat(collected(test)).containsExactly("first", "second");
-            assertThat(test.graph.history("team", NodeKey.of("Person", "ann"), Optional.empty(), 9).getFirst().merged()).hasSize(2);
+            assertThat(
+                            test.graph
+                                    .history(
+                                            "team",
+                                            NodeKey.of("Person", "ann"),
+                                            Optional.empty(),
+                                            9)
+                                    .getFirst()
+                                    .merged())
+                    .hasSize(2);
 
             test.graph.deleteBranch("team");
             assertThat(collected(test)).isEmpty();
@@ -111,7 +127,9 @@ final class DeletedBranchTest {
             names.forEach(name -> fork(test, name, Branch.MAIN));
             for (String from : names) {
                 write(test, from, from);
-                names.stream().filter(into -> !into.equals(from)).forEach(into -> merge(test, from, into));
+                names.stream()
+                        .filter(into -> !into.equals(from))
+                        .forEach(into -> merge(test, from, into));
             }
 
             names.forEach(test.graph::deleteBranch);
@@ -130,7 +148,8 @@ final class DeletedBranchTest {
                 try {
                     freed += run.play();
                 } catch (AssertionError | RuntimeException e) {
-                    throw new AssertionError("seed %d play %d: %s".formatted(seed, play, run.story), e);
+                    throw new AssertionError(
+                            "seed %d play %d: %s".formatted(seed, play, run.story), e);
                 }
             }
         }
@@ -168,15 +187,20 @@ final class DeletedBranchTest {
                     default -> write(branch, step);
                 }
             }
-            assertThat(answers(test.loadDump("copy", test.dump(test.graph)))).isEqualTo(answers(test.graph));
+            assertThat(answers(test.loadDump("copy", test.dump(test.graph))))
+                    .isEqualTo(answers(test.graph));
             List.copyOf(tags).forEach(this::delete);
             List.copyOf(branches).reversed().forEach(this::delete);
             var reached = new HashSet<>(List.of(Branch.MAIN));
-            while (reached.addAll(reached.stream().flatMap(each -> sources.getOrDefault(each, Set.of()).stream()).toList())) {
+            while (reached.addAll(
+                    reached.stream()
+                            .flatMap(each -> sources.getOrDefault(each, Set.of()).stream())
+                            .toList())) {
                 story.add("reached " + reached);
             }
             Set<String> left = collected(test);
-            assertThat(left).allMatch(marker -> reached.contains(marker.substring(0, marker.indexOf('.'))));
+            assertThat(left)
+                    .allMatch(marker -> reached.contains(marker.substring(0, marker.indexOf('.'))));
             return written.size() - left.size();
         }
 
@@ -192,8 +216,11 @@ final class DeletedBranchTest {
             if (kind.size() == 4) {
                 return;
             }
-            ViewAddress at = random.nextInt(3) > 0 ? new ViewAddress.Head(source)
-                    : new ViewAddress.AtTimestamp(source, one(test.graph.log(source, Optional.empty(), 3)).id());
+            ViewAddress at =
+                    random.nextInt(3) > 0
+                            ? new ViewAddress.Head(source)
+                            : new ViewAddress.AtTimestamp(
+                                    source, one(test.graph.log(source, Optional.empty(), 3)).id());
             story.add("%s from %s".formatted(name, at));
             if (name.startsWith("tag")) {
                 test.tag(name, at);
@@ -226,7 +253,10 @@ final class DeletedBranchTest {
 
         private void delete(String name) {
             boolean isTag = tags.contains(name);
-            if (name.equals(Branch.MAIN) || (!isTag && branches.stream().anyMatch(each -> ancestors(each).contains(name)))) {
+            if (name.equals(Branch.MAIN)
+                    || (!isTag
+                            && branches.stream()
+                                    .anyMatch(each -> ancestors(each).contains(name)))) {
                 return;
             }
             story.add("delete " + name);
@@ -243,7 +273,14 @@ final class DeletedBranchTest {
         }
 
         private List<String> ancestors(String branch) {
- return test.store.transact(tx -> BranchRecord.read(tx, test.graph.id(), branch)).ancestors().stream().map(BranchRecord.Ancestor::name).toList(); }
+            return test
+                    .store
+                    .transact(tx -> BranchRecord.read(tx, test.graph.id(), branch))
+                    .ancestors()
+                    .stream()
+                    .map(BranchRecord.Ancestor::name)
+                    .toList();
+        }
 
         /** All states, the histories through merges, and conflicts with their origins. */
         private List<Object> answers(Graph graph) {
@@ -255,9 +292,18 @@ final class DeletedBranchTest {
                     answers.add(TestGraph.state(graph, new ViewAddress.AtCommit(commit.id())));
                 }
                 answers.add(graph.feed(name, CommitTimestamp.ZERO, 100).toString());
-                PEOPLE.forEach(person -> answers.add(graph.history(name, NodeKey.of("Person", person), Optional.empty(), 100).toString()));
-                branches.stream().filter(into -> !into.equals(name))
-                        .forEach(into -> answers.add(graph.previewMerge(name, into).conflicts().toString()));
+                PEOPLE.forEach(person ->
+                        answers.add(
+                                graph.history(
+                                                name,
+                                                NodeKey.of("Person", person),
+                                                Optional.empty(),
+                                                100)
+                                        .toString()));
+                branches.stream()
+                        .filter(into -> !into.equals(name))
+                        .forEach(into ->
+                                answers.add(graph.previewMerge(name, into).conflicts().toString()));
             }
             return answers;
         }

@@ -1,10 +1,10 @@
 package dev.hedgerow.store;
 
-import dev.hedgerow.store.version.DiscardFilter;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.store.Backups.Backup;
+import dev.hedgerow.store.version.DiscardFilter;
 import dev.hedgerow.store.version.ProtectedTimestamps;
 import dev.hedgerow.store.version.Scopes;
 import java.nio.file.Path;
@@ -356,8 +356,14 @@ public interface Store extends AutoCloseable {
      *     load
      * @param keptUpTo of a tombstone from {@link Transaction#discard}; otherwise MAX
      */
-    record Version(Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value, CommitTimestamp keptUpTo) {
-        public Version(Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
+    record Version(
+            Key key,
+            CommitTimestamp stamp,
+            CommitTimestamp commit,
+            Optional<byte[]> value,
+            CommitTimestamp keptUpTo) {
+        public Version(
+                Key key, CommitTimestamp stamp, CommitTimestamp commit, Optional<byte[]> value) {
             this(key, stamp, commit, value, CommitTimestamp.MAX);
         }
 
@@ -366,7 +372,9 @@ public interface Store extends AutoCloseable {
             return keptUpTo.equals(CommitTimestamp.ZERO);
         }
 
-        /** Omits the discarded versions from a {@linkplain Versions#scan scan}, as a copy should. */
+        /**
+         * Omits the discarded versions from a {@linkplain Versions#scan scan}, as a copy should.
+         */
         public static Iterable<Version> withoutDiscarded(Iterable<Version> scan) {
             return DiscardFilter.apply(scan);
         }

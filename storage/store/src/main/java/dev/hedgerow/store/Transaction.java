@@ -49,9 +49,10 @@ public interface Transaction extends Reader {
 
     /**
      * Deletes a key, and gives up its versions after a timestamp, whatever the retention and the
-     * protections are. Garbage collection removes them once no snapshot of all keys from before this
-     * commit is open, and refuses such snapshots from then on. A snapshot of a range does not keep
-     * them, so the caller must make sure that no later reader asks for the key at those timestamps.
+     * protections are. Garbage collection removes them once no snapshot of all keys from before
+     * this commit is open, and refuses such snapshots from then on. A snapshot of a range does not
+     * keep them, so the caller must make sure that no later reader asks for the key at those
+     * timestamps.
      *
      * @param keptUpTo ZERO to give up all versions
      */

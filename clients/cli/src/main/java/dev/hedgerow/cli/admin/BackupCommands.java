@@ -76,18 +76,35 @@ public final class BackupCommands {
                                                 b.folder())));
     }
 
-    @Command(name = "check", description = {"Read a backup completely, and verify its checksums", "With --graph or --cell, a running server reads it from the archive."})
+    @Command(
+            name = "check",
+            description = {
+                "Read a backup completely, and verify its checksums",
+                "With --graph or --cell, a running server reads it from the archive."
+            })
     int check(
-            @Parameters(arity = "0..1", paramLabel = "BACKUP", description = "Its directory. With --graph or --cell, its id; default: the newest") Optional<String> backup,
-            @Option(names = "--graph", paramLabel = "GRAPH", description = "Check an archived backup of this graph") Optional<GraphAddress> graph,
-            @Option(names = "--cell", description = "Check an archived backup of the server's cell") boolean cell) {
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "BACKUP",
+                            description =
+                                    "Its directory. With --graph or --cell, its id; default: the newest")
+                    Optional<String> backup,
+            @Option(
+                            names = "--graph",
+                            paramLabel = "GRAPH",
+                            description = "Check an archived backup of this graph")
+                    Optional<GraphAddress> graph,
+            @Option(names = "--cell", description = "Check an archived backup of the server's cell")
+                    boolean cell) {
         if (graph.isPresent() ? cell : !cell && backup.isEmpty()) {
             throw UsageErrors.of("Give exactly one of a directory, --graph and --cell");
         }
         if (graph.isEmpty() && !cell) {
             return LauncherCommands.needsLauncher("backup check " + backup.orElseThrow());
         }
-        return OperationCommands.watch(session, session.node().graphs().checkBackup(graph.map(GraphAddress::graph), backup).id());
+        return OperationCommands.watch(
+                session,
+                session.node().graphs().checkBackup(graph.map(GraphAddress::graph), backup).id());
     }
 
     @Command(

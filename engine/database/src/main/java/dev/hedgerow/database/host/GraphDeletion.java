@@ -1,12 +1,12 @@
 package dev.hedgerow.database.host;
 
-import dev.hedgerow.graph.UnlistedGraphs;
 import dev.hedgerow.cells.CatalogChanges;
 import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.DeletedGraphs.DeletedGraph;
 import dev.hedgerow.graph.Graph.CatalogEntry;
+import dev.hedgerow.graph.UnlistedGraphs;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
@@ -221,16 +221,23 @@ public final class GraphDeletion implements OperationType<GraphDeletion.Request>
     /** Removes the rows that failed or interrupted restores have left. */
     public void removeUnlisted() {
         for (CatalogEntry graph : engine.store().transact(UnlistedGraphs::list)) {
-            engine.store().transact(tx -> {
-                if (UnlistedGraphs.contains(tx, graph.id())
-                        && !engine.operations().inFlight(tx, RequestOperation.newGraph(graph.name()))) {
-                    engine.parts().requireComplete("erase a graph");
-                    deleted.abandonUnlisted(tx, graph);
-                    engine.parts().all().forEach(part -> part.remove(tx, graph));
-                    var _ = enqueue(tx, graph, RemoveGraph.Extent.ROWS, Origin.of(ORIGIN.actor(), graph.tenant()));
-                }
-                return graph;
-            });
+            engine.store()
+                    .transact(tx -> {
+                        if (UnlistedGraphs.contains(tx, graph.id())
+                                && !engine.operations()
+                                        .inFlight(tx, RequestOperation.newGraph(graph.name()))) {
+                            engine.parts().requireComplete("erase a graph");
+                            deleted.abandonUnlisted(tx, graph);
+                            engine.parts().all().forEach(part -> part.remove(tx, graph));
+                            var _ =
+                                    enqueue(
+                                            tx,
+                                            graph,
+                                            RemoveGraph.Extent.ROWS,
+                                            Origin.of(ORIGIN.actor(), graph.tenant()));
+                        }
+                        return graph;
+                    });
         }
     }
 

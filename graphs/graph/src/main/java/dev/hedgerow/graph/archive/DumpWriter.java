@@ -46,7 +46,9 @@ public final class DumpWriter {
             Key root = context.keys().from();
             // the source stays behind, so the copy belongs to its writers
             Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
-            for (Store.Version version : Store.Version.withoutDiscarded(store.versions().scan(context.keys(), now.stamp()))) {
+            for (Store.Version version :
+                    Store.Version.withoutDiscarded(
+                            store.versions().scan(context.keys(), now.stamp()))) {
                 if (version.keepsNothing() || version.key().equals(ownership)) {
                     continue;
                 }

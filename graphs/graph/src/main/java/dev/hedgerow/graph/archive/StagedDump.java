@@ -1,11 +1,10 @@
 package dev.hedgerow.graph.archive;
 
-import dev.hedgerow.graph.index.IndexBackfill;
-import dev.hedgerow.graph.merge.Reversion;
-import dev.hedgerow.graph.MergeRequest;
-import java.util.function.Function;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.index.IndexBackfill;
+import dev.hedgerow.graph.merge.Reversion;
 import dev.hedgerow.graph.storage.BranchName;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.CommitCodec;
@@ -35,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -268,16 +268,28 @@ public final class StagedDump extends StagedGraph {
      *
      * @param mark gives the row that marks the graph, for its first commit
      */
-    public void revert(Function<CommitTimestamp, Tuple> mark, MergeRequest.RevertTo request, MergeRequest.Progress progress) {
-        context.store().transact(tx -> {
-            publishRows(tx);
-            tx.put(GraphKeys.unlisted(id()), mark.apply(Objects.requireNonNull(created)));
-            return id();
-        });
+    public void revert(
+            Function<CommitTimestamp, Tuple> mark,
+            MergeRequest.RevertTo request,
+            MergeRequest.Progress progress) {
+        context.store()
+                .transact(tx -> {
+                    publishRows(tx);
+                    tx.put(GraphKeys.unlisted(id()), mark.apply(Objects.requireNonNull(created)));
+                    return id();
+                });
         isUnlisted = true;
         load.close();
         // listeners could not open the graph, so its indexes are filled here
-        var quiet = new GraphContext(id(), context.store(), context.environment(), context.schemas(), context.loads(), _ -> {}, (_, _, _) -> {});
+        var quiet =
+                new GraphContext(
+                        id(),
+                        context.store(),
+                        context.environment(),
+                        context.schemas(),
+                        context.loads(),
+                        _ -> {},
+                        (_, _, _) -> {});
         var _ = new Reversion(quiet).revertTo(request, progress).orThrow();
         var _ = new IndexBackfill(quiet).fill(request.branch(), progress::at);
     }
@@ -296,7 +308,8 @@ public final class StagedDump extends StagedGraph {
         } else {
             throw HedgerowException.of(
                     Failure.UNAVAILABLE,
-                    "The new graph %s was given up, because its operation had lost its lease: try again".formatted(id()));
+                    "The new graph %s was given up, because its operation had lost its lease: try again"
+                            .formatted(id()));
         }
         // a revert can have changed the schema of main
         BranchRecord current = isUnlisted ? BranchRecord.read(tx, id(), Branch.MAIN) : main;

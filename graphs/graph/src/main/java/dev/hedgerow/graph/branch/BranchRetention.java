@@ -133,7 +133,9 @@ public final class BranchRetention {
                 return List.of();
             }
             found.add(detached.get());
-            numbers(tx, new BranchKeys(graph, number).successors()).stream().filter(seen::add).forEach(open::add);
+            numbers(tx, new BranchKeys(graph, number).successors()).stream()
+                    .filter(seen::add)
+                    .forEach(open::add);
         }
         return found;
     }
@@ -150,7 +152,8 @@ public final class BranchRetention {
             Transaction tx, GraphId graph, BranchRecord branch, List<BranchRecord> successors) {
         long number = branch.number();
         var own = new BranchKeys(graph, number);
-        DroppedBranches.add(tx, graph, number, successors.stream().findFirst().map(BranchRecord::number));
+        DroppedBranches.add(
+                tx, graph, number, successors.stream().findFirst().map(BranchRecord::number));
         var related = new TreeSet<>(numbers(tx, own.referrers()));
         related.addAll(numbers(tx, own.merges()));
         branch.ancestors().forEach(each -> related.add(each.branch()));
@@ -169,7 +172,7 @@ public final class BranchRetention {
         }
         tx.unprotect(own.all());
         tx.delete(GraphKeys.detachedBranch(graph, number));
-        
+
         return predecessors;
     }
 

@@ -40,13 +40,16 @@ public final class DroppedBranches {
                         .map(row -> row.stamp().min(tx.stamp()))
                         .orElse(CommitTimestamp.ZERO);
         holder.filter(each -> each != BranchRecord.MAIN)
-                .ifPresent(each -> tx.put(GraphKeys.heldBranch(graph, each, number), Tuple.of(keptUpTo)));
+                .ifPresent(each ->
+                        tx.put(GraphKeys.heldBranch(graph, each, number), Tuple.of(keptUpTo)));
         tx.put(GraphKeys.deletedBranch(graph, number), Tuple.of(keptUpTo));
     }
 
     /** Works off the queue in small transactions. Can be repeated, and run concurrently. */
     public static void purge(Store store, GraphId graph) {
-        for (List<Entry> queue = queue(store, graph); !queue.isEmpty(); queue = queue(store, graph)) {
+        for (List<Entry> queue = queue(store, graph);
+                !queue.isEmpty();
+                queue = queue(store, graph)) {
             for (Entry dropped : queue) {
                 long number = dropped.key().tuple().number(2);
                 CommitTimestamp keptUpTo = keptUpTo(dropped);
@@ -65,7 +68,8 @@ public final class DroppedBranches {
 
     private static List<Entry> queue(Store store, GraphId graph) {
         try (var now = store.snapshot()) {
-            return now.scan(GraphKeys.deletedBranch(graph), Reader.PAGE, Reader.Direction.ASCENDING);
+            return now.scan(
+                    GraphKeys.deletedBranch(graph), Reader.PAGE, Reader.Direction.ASCENDING);
         }
     }
 
@@ -74,7 +78,8 @@ public final class DroppedBranches {
         return row.tuple().size() == 0 ? CommitTimestamp.MAX : row.tuple().stamp(0);
     }
 
-    private static void queueHeld(Store store, GraphId graph, long holder, CommitTimestamp keptUpTo) {
+    private static void queueHeld(
+            Store store, GraphId graph, long holder, CommitTimestamp keptUpTo) {
         try (var now = store.snapshot()) {
             for (Entry held : now.stream(GraphKeys.heldBranches(graph, holder))) {
                 if (keptUpTo(held).isAfter(keptUpTo)) {
@@ -84,7 +89,8 @@ public final class DroppedBranches {
         }
     }
 
-    private static boolean lower(Transaction tx, GraphId graph, Key held, CommitTimestamp keptUpTo) {
+    private static boolean lower(
+            Transaction tx, GraphId graph, Key held, CommitTimestamp keptUpTo) {
         if (tx.get(held).filter(row -> keptUpTo(row).isAfter(keptUpTo)).isEmpty()) {
             return false;
         }
@@ -103,7 +109,8 @@ public final class DroppedBranches {
         var batch = new ArrayList<Key>();
         Key previous = null;
         for (Store.Version each : store.versions().scan(rows, CommitTimestamp.MAX)) {
-            if (!each.key().equals(previous) && (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo))) {
+            if (!each.key().equals(previous)
+                    && (each.value().isPresent() || each.keptUpTo().isAfter(keptUpTo))) {
                 batch.add(each.key());
             }
             previous = each.key();

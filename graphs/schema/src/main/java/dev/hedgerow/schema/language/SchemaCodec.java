@@ -201,7 +201,8 @@ public final class SchemaCodec {
             }
             if (stored.number(0) != FORMAT) {
                 throw HedgerowException.of(
-                        Failure.WRONG_STATE, "A stored schema has format %d; this version reads format %d: use a newer"
+                        Failure.WRONG_STATE,
+                        "A stored schema has format %d; this version reads format %d: use a newer"
                                 .formatted(stored.number(0), FORMAT));
             }
             return numbered(stored, SchemaCompiler.compile("stored schema", stored.string(3)));

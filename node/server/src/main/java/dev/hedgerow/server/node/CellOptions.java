@@ -47,7 +47,8 @@ public record CellOptions(
         if (role.equals(Optional.of(Role.COPY))) {
             // a copy is in no fleet, and writes no archives
             Stream.of(
-                            NodeOption.BACKUP_INTERVAL, NodeOption.BACKUP_CHECK_INTERVAL,
+                            NodeOption.BACKUP_INTERVAL,
+                            NodeOption.BACKUP_CHECK_INTERVAL,
                             NodeOption.HIBERNATE_AFTER,
                             NodeOption.ON_VOLUME,
                             NodeOption.CELL_TOKEN)

@@ -149,7 +149,8 @@ record EgressReader(ConfigurationReader reader, Path data) {
                 address,
                 allowed,
                 period(NodeOption.HIBERNATE_AFTER),
-                period(NodeOption.BACKUP_INTERVAL), period(NodeOption.BACKUP_CHECK_INTERVAL),
+                period(NodeOption.BACKUP_INTERVAL),
+                period(NodeOption.BACKUP_CHECK_INTERVAL),
                 period(NodeOption.BACKUP_RETENTION).orElse(Duration.ZERO),
                 keys(),
                 false);

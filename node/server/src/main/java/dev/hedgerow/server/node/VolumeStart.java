@@ -174,7 +174,8 @@ public final class VolumeStart {
     static void requireCell(Store store, VolumeId volume) {
         if (!Membership.hasJoined(store)) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "The store on the volume %s is no cell: bring its data back, or give a new one its --cell-token"
+                    Failure.WRONG_STATE,
+                    "The store on the volume %s is no cell: bring its data back, or give a new one its --cell-token"
                             .formatted(volume));
         }
     }

@@ -1321,6 +1321,29 @@ paths:
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ArchivedBackups"}}}}
         default: {$ref: "#/components/responses/problem"}
+  /v1/graphs/{graph}/backup/check:
+    post:
+      tags: [Archive]
+      operationId: checkGraphBackup
+      description: "Starts an operation that reads an archived backup of the graph completely, and verifies its checksums. Its output has `backup`, `chunks` and `bytes`."
+      parameters:
+        - {name: graph, in: path, required: true, description: "The name or id of a graph", schema: {type: string}}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CheckBackup"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
+  /v1/backups/check:
+    post:
+      tags: [Archive]
+      operationId: checkCellBackup
+      description: "The same check for a backup of this node's cell."
+      parameters:
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {"application/json": {schema: {$ref: "#/components/schemas/CheckBackup"}}}}
+      responses:
+        "202": {description: "An operation does the work", content: {"application/json": {schema: {$ref: "#/components/schemas/Operation"}}}}
+        default: {$ref: "#/components/responses/problem"}
   /v1/restores:
     post:
       tags: [Archive]
@@ -1336,7 +1359,7 @@ paths:
     get:
       tags: [Archive]
       operationId: checkArchive
-      description: "Reads the index of each hibernated graph of this node's cell, and the newest manifest of each series of backups. Lists the keys that they need."
+      description: "Reads the index of each hibernated graph of this node's cell, and the newest manifest of each series of backups, and looks for their objects in a listing. Lists the keys that they need."
       responses:
         "200": {description: Success, content: {"application/json": {schema: {$ref: "#/components/schemas/ArchiveStatus"}}}}
         default: {$ref: "#/components/responses/problem"}
@@ -2516,6 +2539,12 @@ components:
         name: {type: string}
         id: {type: string, description: "By which the audit log finds its entries, also after its deletion"}
         unconfirmed: {type: array, items: {type: string}, description: "Nodes that did not confirm the change. It holds for them after `registry-grace` at the latest."}
+    CheckBackup:
+      description: "A request to check an archived backup."
+      type: object
+      properties:
+        backup: {type: string, description: "Its id. Default: the newest."}
+      additionalProperties: false
     CheckQuery:
       description: "A request to check a query without running it."
       type: object

@@ -16,6 +16,7 @@ import dev.hedgerow.graph.UnlistedGraphs;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import dev.hedgerow.operations.Schedules;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -40,7 +40,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Backups survive a wrong clock, damage is noticed, and a restored graph appears only when right. */
+/**
+ * Backups survive a wrong clock, damage is noticed, and a restored graph appears only when right.
+ */
 @Timeout(120)
 final class BackupSafetyTest {
     private static final String FAILING = "hedgerow.backup.checks.failing";
@@ -93,7 +95,13 @@ final class BackupSafetyTest {
         var graph = core.graphs().open(new GraphId(server.towns("clock")));
         done(server, server.post("/v1/graphs/clock/backup", null));
 
-        var _ = new GraphBackup(core).write(graph, core.store().time().plus(Duration.ofDays(30)), false, _ -> {});
+        var _ =
+                new GraphBackup(core)
+                        .write(
+                                graph,
+                                core.store().time().plus(Duration.ofDays(30)),
+                                false,
+                                _ -> {});
 
         assertThat(server.get("/v1/backups?graph=clock").json().get("backups")).hasSize(2);
     }
@@ -120,7 +128,9 @@ final class BackupSafetyTest {
             String id = done(server, server.post(backup, null)).get("backup").asString();
             JsonNode checked = done(server, server.post(backup + "/check", Map.of("backup", id)));
             assertThat(checked.get("chunks").asInt()).isPositive();
-            change(backup.startsWith(SHOP) ? "graphs/default/shop/chunks" : "cells/control/chunks", BackupSafetyTest::flipped);
+            change(
+                    backup.startsWith(SHOP) ? "graphs/default/shop/chunks" : "cells/control/chunks",
+                    BackupSafetyTest::flipped);
 
             assertThat(failure(server.post(backup + "/check", Map.of()))).isEqualTo("corrupt");
             await(server, () -> server.gauge(FAILING) == 1);
@@ -138,9 +148,19 @@ final class BackupSafetyTest {
         done(server, server.post("/v1/graphs/planned/backup", null));
         var tasks = Requests.task("check-backup", "planned");
         for (String code : List.of("corrupt", "")) {
-            change("graphs/default/planned/backups", manifest -> new String(manifest, StandardCharsets.UTF_8)
-                    .replace(code.isEmpty() ? "hedgerowLump" : "hedgerowDump", code.isEmpty() ? "hedgerowDump" : "hedgerowLump").getBytes(StandardCharsets.UTF_8));
-            String id = ok(server.post("/v1/operations", tasks)).json().at("/operations/0/id").asString();
+            change(
+                    "graphs/default/planned/backups",
+                    manifest ->
+                            new String(manifest, StandardCharsets.UTF_8)
+                                    .replace(
+                                            code.isEmpty() ? "hedgerowLump" : "hedgerowDump",
+                                            code.isEmpty() ? "hedgerowDump" : "hedgerowLump")
+                                    .getBytes(StandardCharsets.UTF_8));
+            String id =
+                    ok(server.post("/v1/operations", tasks))
+                            .json()
+                            .at("/operations/0/id")
+                            .asString();
             assertThat(server.ended(id).at("/failure/code").asString("")).isEqualTo(code);
         }
         await(server, () -> server.gauge(FAILING) == 0);
@@ -167,7 +187,10 @@ final class BackupSafetyTest {
             Answer restored = ok(restore(graph, graph + "-then", Map.of("at", time.toString())));
 
             assertThat(towns(server, graph + "-then")).isEqualTo("A B");
-            try (var then = core.store().snapshot(CommitTimestamp.parse(restored.text("commit")).orElseThrow())) {
+            try (var then =
+                    core.store()
+                            .snapshot(
+                                    CommitTimestamp.parse(restored.text("commit")).orElseThrow())) {
                 assertThat(core.graphs().find(then, "default", graph + "-then")).isEmpty();
             }
         }
@@ -178,9 +201,18 @@ final class BackupSafetyTest {
         server.towns("killed");
         Instant time = emptiedAfter("killed");
         done(server, server.post("/v1/graphs/killed/backup", null));
-        byte[] dump = ok(server.get("/v1/graphs/killed/dump")).body().getBytes(StandardCharsets.UTF_8);
-        var revert = new MergeRequest.RevertTo("main", new ViewAddress.AtTime("main", time), Optional.empty(), "", "ann", Optional.empty());
-        try (Graphs.Staged staged = core.graphs().stageDump(new ByteArrayInputStream(dump), List.of())) {
+        byte[] dump =
+                ok(server.get("/v1/graphs/killed/dump")).body().getBytes(StandardCharsets.UTF_8);
+        var revert =
+                new MergeRequest.RevertTo(
+                        "main",
+                        new ViewAddress.AtTime("main", time),
+                        Optional.empty(),
+                        "",
+                        "ann",
+                        Optional.empty());
+        try (Graphs.Staged staged =
+                core.graphs().stageDump(new ByteArrayInputStream(dump), List.of())) {
             UnlistedGraphs.revert(staged, "default", "unlisted", revert, _ -> {});
         }
         Store store = core.store();
@@ -188,9 +220,16 @@ final class BackupSafetyTest {
         assertThat(server.get("/v1/graphs/" + id).code()).isEqualTo("graph_not_found");
 
         // a failed restore cleans up like the hourly operation, also after others
-        assertThat(restore("killed", "early", Map.of("at", "2020-01-01T00:00:00Z")).body()).contains("choose another time");
+        assertThat(restore("killed", "early", Map.of("at", "2020-01-01T00:00:00Z")).body())
+                .contains("choose another time");
 
         assertThat(store.transact(UnlistedGraphs::list)).isEmpty();
-        await(server, () -> store.transact(tx -> Store.Scope.find(tx, Graphs.keys(id)).isEmpty() && tx.scan(Graphs.keys(id), 1, Reader.Direction.ASCENDING).isEmpty()));
+        await(
+                server,
+                () ->
+                        store.transact(tx ->
+                                Store.Scope.find(tx, Graphs.keys(id)).isEmpty()
+                                        && tx.scan(Graphs.keys(id), 1, Reader.Direction.ASCENDING)
+                                                .isEmpty()));
     }
 }

@@ -5,28 +5,28 @@ import static dev.hedgerow.server.live.GraphTour.done;
 import static dev.hedgerow.server.live.GraphTour.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.core.Core;
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.server.live.LiveServer.Answer;
+import dev.hedgerow.store.KeyRange;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -108,7 +108,8 @@ final class FeatureModelTest {
                             List.of(
                                     this::review,
                                     this::review,
-                                    this::abandon, this::pick,
+                                    this::abandon,
+                                    this::pick,
                                     this::trim,
                                     this::approve,
                                     this::approve,
@@ -273,10 +274,14 @@ final class FeatureModelTest {
     }
 
     private Set<String> words() {
-        return known.values().stream().flatMap(List::stream).collect(Collectors.toCollection(HashSet::new));
+        return known.values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** An erasure finds the names of a person in stored versions, which a deleted branch gives up. */
+    /**
+     * An erasure finds the names of a person in stored versions, which a deleted branch gives up.
+     */
     private void forget(Set<String> words) {
         known.values().forEach(each -> each.subList(1, each.size()).removeAll(words));
         known.values().removeIf(each -> each.size() == 1);
@@ -300,16 +305,25 @@ final class FeatureModelTest {
             run(each, "CREATE (:P {k: 'x', mail: 'x', name: '%s', v: 1})".formatted(word));
             ok(server.delete(SHOP + "/branches/" + each));
         }
-        List.<Runnable>of(this::move, this::hibernate, this::restoreBackup, () -> done(server, post("/compact", Map.of()))).get(random.nextInt(4)).run();
+        List.<Runnable>of(
+                        this::move,
+                        this::hibernate,
+                        this::restoreBackup,
+                        () -> done(server, post("/compact", Map.of())))
+                .get(random.nextInt(4))
+                .run();
         check(SHOP);
         String undo = ok(post(review + "/undo", Map.of())).text("id");
         ok(post("/reviews/" + undo + "/merge", Map.of()));
         main.keySet().removeAll(added.keySet());
         done(server, post("/compact", Map.of()));
-        Core core = (fleet.cellOf("shop").equals("east") ? fleet.cell("east") : server).node().core();
+        Core core =
+                (fleet.cellOf("shop").equals("east") ? fleet.cell("east") : server).node().core();
         KeyRange keys = core.graphs().find("default", "shop").orElseThrow().keys();
         assertThat(core.store().versions().scan(keys, CommitTimestamp.MAX))
-                .noneMatch(each -> new String(each.value().orElse(new byte[0]), StandardCharsets.ISO_8859_1).contains(word));
+                .noneMatch(each ->
+                        new String(each.value().orElse(new byte[0]), StandardCharsets.ISO_8859_1)
+                                .contains(word));
     }
 
     /** One of two new people is left out. The review quotes them, so an erasure has to reach it. */

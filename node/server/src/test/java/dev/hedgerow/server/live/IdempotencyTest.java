@@ -643,9 +643,19 @@ class IdempotencyTest {
                     new Write("/v1/graphs/idle" + action, "", "/v1/graphs/spare" + action, ""));
         }
         writes.put("POST /v1/backups", new Write("/v1/backups", "", "/v1/graphs/idle/backup", ""));
-        put(writes, "POST /v1/backups/check", "/v1/backups/check", Map.of(), Map.of("backup", "other"));
- put(writes, graph + "/backup/check", "/v1/graphs/idle/backup/check", Map.of(), Map.of("backup", "other"));
-put(
+        put(
+                writes,
+                "POST /v1/backups/check",
+                "/v1/backups/check",
+                Map.of(),
+                Map.of("backup", "other"));
+        put(
+                writes,
+                graph + "/backup/check",
+                "/v1/graphs/idle/backup/check",
+                Map.of(),
+                Map.of("backup", "other"));
+        put(
                 writes,
                 "POST /v1/restores",
                 "/v1/restores",

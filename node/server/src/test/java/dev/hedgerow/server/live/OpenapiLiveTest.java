@@ -653,8 +653,12 @@ class OpenapiLiveTest {
             server.towns("idle");
             server.ended(recorded("backUpGraph", server.post(graph + "/backup", null)).text("id"));
             server.ended(recorded("backUpCell", server.post("/v1/backups", null)).text("id"));
-            server.ended(recorded("checkGraphBackup", server.post(graph + "/backup/check", Map.of())).text("id"));
-            server.ended(recorded("checkCellBackup", server.post("/v1/backups/check", Map.of())).text("id"));
+            server.ended(
+                    recorded("checkGraphBackup", server.post(graph + "/backup/check", Map.of()))
+                            .text("id"));
+            server.ended(
+                    recorded("checkCellBackup", server.post("/v1/backups/check", Map.of()))
+                            .text("id"));
             recorded("checkArchive", server.get("/v1/archive"));
             recorded("listBackups", server.get("/v1/backups?graph=idle"));
             recorded(

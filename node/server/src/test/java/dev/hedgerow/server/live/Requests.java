@@ -157,8 +157,8 @@ final class Requests {
                 .forEach(plan ->
                         bodies.put("POST /v1/moves" + plan, Map.of("graph", "open", "to", "none")));
         bodies.put("POST /v1/backups", "");
- bodies.put("POST /v1/backups/check", Map.of());
- bodies.put(graph + "/backup/check", Map.of());
+        bodies.put("POST /v1/backups/check", Map.of());
+        bodies.put(graph + "/backup/check", Map.of());
         bodies.put("POST /v1/restores", Map.of("graph", "none", "name", "made"));
     }
 

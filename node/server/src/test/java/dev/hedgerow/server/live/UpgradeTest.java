@@ -8,6 +8,7 @@ import dev.hedgerow.harness.Repository;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -25,7 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * This build opens what each release has written: a data directory with an unfinished operation,
- * both kinds of backup, a hibernated graph, a dump, a table, a release and an erasure, and a cluster member whose store is behind its Raft log. A release adds its fixture with {@code
+ * both kinds of backup, a hibernated graph, a dump, a table, a release and an erasure, and a
+ * cluster member whose store is behind its Raft log. A release adds its fixture with {@code
  * -Drelease=VERSION}, and nobody changes it afterwards.
  */
 @Timeout(120)
@@ -63,7 +65,7 @@ class UpgradeTest {
             Path written = Files.createTempDirectory("release");
             write(written);
             writeMember(written.resolve("member"));
-DurableFiles.delete(written.resolve("data/token"));
+            DurableFiles.delete(written.resolve("data/token"));
             zip(
                     "--create",
                     "--no-manifest",
@@ -125,7 +127,7 @@ DurableFiles.delete(written.resolve("data/token"));
             ok(node.post("/v1/graphs/notes/reviews", Map.of("from", "draft")));
             ok(node.post("/v1/users", Map.of("name", "noor", "password", "only for this fixture")));
             node.towns("towns");
- writeTableReleaseAndErasure(node);
+            writeTableReleaseAndErasure(node);
             succeed(node, "/v1/graphs/towns/hibernate");
             succeed(node, "/v1/graphs/notes/backup");
             succeed(node, "/v1/backups");
@@ -167,18 +169,32 @@ DurableFiles.delete(written.resolve("data/token"));
 
     private static void writeTableReleaseAndErasure(LiveServer node) {
         ok(node.post("/v1/tables/CreateTable", LiveServer.JSON.readTree(TABLE)));
-        GraphTour.await(node, () -> node.post("/v1/tables/DescribeTable", Map.of("TableName", "items")).body().contains("ACTIVE"));
-        ok(node.post("/v1/tables/PutItem", Map.of("TableName", "items", "Item", LiveServer.JSON.readTree(ITEM))));
+        GraphTour.await(
+                node,
+                () ->
+                        node.post("/v1/tables/DescribeTable", Map.of("TableName", "items"))
+                                .body()
+                                .contains("ACTIVE"));
+        ok(
+                node.post(
+                        "/v1/tables/PutItem",
+                        Map.of("TableName", "items", "Item", LiveServer.JSON.readTree(ITEM))));
         node.towns("released");
         ok(node.post("/v1/graphs/released/release", Map.of("action", "promote")));
         cypher(node, "released", "main", "CREATE (:Town {code: 'C'})");
-        GraphTour.done(node, node.post("/v1/graphs/released/erase", Map.of("type", "Town", "key", List.of("A"))));
+        GraphTour.done(
+                node,
+                node.post(
+                        "/v1/graphs/released/erase", Map.of("type", "Town", "key", List.of("A"))));
     }
 
     private static void checkTableReleaseAndErasure(LiveServer node) {
         var query = Map.of("TableName", "items", "IndexName", "by-size");
-        assertThat(ok(node.post("/v1/tables/Scan", query)).json().get("Items")).containsExactly(LiveServer.JSON.readTree(ITEM));
-        assertThat(LiveFleet.towns(node, "released")).as("the release, without the erased town").isEqualTo("B");
+        assertThat(ok(node.post("/v1/tables/Scan", query)).json().get("Items"))
+                .containsExactly(LiveServer.JSON.readTree(ITEM));
+        assertThat(LiveFleet.towns(node, "released"))
+                .as("the release, without the erased town")
+                .isEqualTo("B");
         ok(node.post("/v1/graphs/released/release", Map.of("action", "follow")));
         assertThat(LiveFleet.towns(node, "released")).isEqualTo("B C");
         assertThat(node.get("/v1/graphs/released/commits").body()).contains("from all history");
@@ -237,7 +253,7 @@ DurableFiles.delete(written.resolve("data/token"));
             }
             assertThat(LiveFleet.towns(node, "towns")).isEqualTo("A B");
             assertThat(node.get("/v1/users").body()).contains("noor");
- checkTableReleaseAndErasure(node);
+            checkTableReleaseAndErasure(node);
             String review =
                     node.get("/v1/graphs/notes/reviews").json().at("/reviews/0/id").asString();
             ok(node.post("/v1/graphs/notes/reviews/%s/merge".formatted(review), Map.of()));
@@ -260,6 +276,14 @@ DurableFiles.delete(written.resolve("data/token"));
     }
 
     private void checkCopies(Egress.Archive archive, JsonNode expected) throws IOException {
+        // the port of the fixture can be in use
+        Path member = folder.resolve("member/data/cluster/cluster.json");
+        try (var free = new ServerSocket(0)) {
+            Files.writeString(
+                    member,
+                    Files.readString(member)
+                            .replaceFirst(":\\d+\"", ":" + free.getLocalPort() + '"'));
+        }
         try (var node = LiveServer.inCluster(folder.resolve("member"))) {
             assertThat(LiveFleet.towns(node, "logged")).isEqualTo("A B");
         }

@@ -39,7 +39,8 @@ public final class StoreFolder {
     public static void check(Path folder) {
         if (Files.exists(folder.resolve(RESTORING_FILE))) {
             throw HedgerowException.of(
-                    Failure.WRONG_STATE, "A restore into %s was not completed; empty the directory and restore again"
+                    Failure.WRONG_STATE,
+                    "A restore into %s was not completed; empty the directory and restore again"
                             .formatted(folder));
         }
         Path file = folder.resolve(FORMAT_FILE);

@@ -84,7 +84,8 @@ public final class ProposalFormat {
     private static void change(MessageWriter out, Change change) {
         switch (change) {
             case Change.Put(byte[] value) -> out.number(PUT).bytes(value);
-            case Change.Delete(var keptUpTo) when keptUpTo.equals(CommitTimestamp.MAX) -> out.number(DELETE);
+            case Change.Delete(var keptUpTo) when keptUpTo.equals(CommitTimestamp.MAX) ->
+                    out.number(DELETE);
             case Change.Delete(var keptUpTo) -> out.number(DISCARD).stamp(keptUpTo);
             case Change.Edit(List<byte[]> edits) ->
                     out.number(EDIT).all(edits, MessageWriter::bytes);

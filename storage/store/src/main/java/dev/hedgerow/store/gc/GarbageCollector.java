@@ -216,9 +216,13 @@ public final class GarbageCollector {
         try (var at = storage.sequentialCursor();
                 var newest = readers.newest()) {
             at.seek(from);
-            var sweep = new VersionPruner(at, bulkLoadRegistry, garbage,
- // a tombstone is stored before it is visible
- commit -> !commit.isAfter(now) && horizon.releaseDiscarded(commit));
+            var sweep =
+                    new VersionPruner(
+                            at,
+                            bulkLoadRegistry,
+                            garbage,
+                            // a tombstone is stored before it is visible
+                            commit -> !commit.isAfter(now) && horizon.releaseDiscarded(commit));
             RetainedVersions retained = null;
             boolean more = true;
             for (int keys = 0; keys < KEYS_PER_STEP && more && isBefore(at, to); keys++) {

@@ -1,12 +1,12 @@
 package dev.hedgerow.store.gc;
 
-import java.util.function.Predicate;
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.load.BulkLoadRegistry;
 import dev.hedgerow.store.log.StorageFormat;
 import java.util.ArrayList;
+import java.util.function.Predicate;
 
 /** Finds the versions of one key that no readable timestamp shows. */
 final class VersionPruner {
@@ -23,7 +23,11 @@ final class VersionPruner {
     /**
      * @param releasesDiscarded whether what a tombstone of this commit discards can go
      */
-    VersionPruner(Storage.Cursor at, BulkLoadRegistry bulkLoadRegistry, Batch garbage, Predicate<CommitTimestamp> releasesDiscarded) {
+    VersionPruner(
+            Storage.Cursor at,
+            BulkLoadRegistry bulkLoadRegistry,
+            Batch garbage,
+            Predicate<CommitTimestamp> releasesDiscarded) {
         this.at = at;
         this.releasesDiscarded = releasesDiscarded;
 

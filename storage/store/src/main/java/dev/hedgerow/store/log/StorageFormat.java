@@ -96,7 +96,10 @@ public final class StorageFormat {
     public static byte[] deleted(CommitTimestamp keptUpTo) {
         return keptUpTo.equals(CommitTimestamp.MAX)
                 ? DELETED
-                : ByteBuffer.allocate(1 + Long.BYTES).put(DELETED).putLong(keptUpTo.value()).array();
+                : ByteBuffer.allocate(1 + Long.BYTES)
+                        .put(DELETED)
+                        .putLong(keptUpTo.value())
+                        .array();
     }
 
     /** The timestamp after which a tombstone discards older versions; otherwise MAX. */

@@ -31,7 +31,9 @@ final class PageFormat {
                                                 .bytes(
                                                         each.value()
                                                                 .map(StorageFormat::value)
-                                                                .orElseGet(() -> StorageFormat.deleted(each.keptUpTo()))))
+                                                                .orElseGet(() ->
+                                                                        StorageFormat.deleted(
+                                                                                each.keptUpTo()))))
                         .message();
         return ByteBuffer.wrap(page).putInt(0, checksum(page)).array();
     }

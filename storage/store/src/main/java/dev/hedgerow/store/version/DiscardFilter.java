@@ -12,7 +12,10 @@ public final class DiscardFilter implements Predicate<Version> {
     private DiscardFilter() {}
 
     public static Iterable<Version> apply(Iterable<Version> scan) {
-        return () -> StreamSupport.stream(scan.spliterator(), false).filter(new DiscardFilter()).iterator();
+        return () ->
+                StreamSupport.stream(scan.spliterator(), false)
+                        .filter(new DiscardFilter())
+                        .iterator();
     }
 
     @Override

@@ -139,7 +139,7 @@ public final class VersionScan {
                                         StorageFormat.isDeleted(stored)
                                                 ? Optional.empty()
                                                 : Optional.of(StorageFormat.payload(stored)),
- StorageFormat.keptUpTo(stored)));
+                                        StorageFormat.keptUpTo(stored)));
                     }
                     at.next();
                 }

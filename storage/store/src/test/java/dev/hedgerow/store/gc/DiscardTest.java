@@ -12,10 +12,8 @@ import dev.hedgerow.store.StoreKind;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.TransactionOptions;
 import dev.hedgerow.store.Tuple;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Versions that a tombstone gives up, in a scope that keeps its whole history. */
 final class DiscardTest {
@@ -23,14 +21,15 @@ final class DiscardTest {
     private static final KeyRange ALL = KeyRange.all(SPACE);
     private static final Key KEY = SPACE.key("key");
 
-    
-
     /** Large, so that later versions are deltas. */
     private static CommitTimestamp put(Store store, String value) {
-        return store.transact(TransactionOptions.DEFAULT, tx -> {
-            tx.put(KEY, Tuple.of(value, "x".repeat(5_000)));
-            return value;
-        }).stamp();
+        return store.transact(
+                        TransactionOptions.DEFAULT,
+                        tx -> {
+                            tx.put(KEY, Tuple.of(value, "x".repeat(5_000)));
+                            return value;
+                        })
+                .stamp();
     }
 
     private static void discard(Store store, CommitTimestamp keptUpTo) {
@@ -42,7 +41,11 @@ final class DiscardTest {
 
     private static List<String> texts(Iterable<Store.Version> versions) {
         var texts = new ArrayList<String>();
-        versions.forEach(each -> texts.add(each.value().map(value -> Tuple.decode(value).string(0)).orElse("deleted")));
+        versions.forEach(each ->
+                texts.add(
+                        each.value()
+                                .map(value -> Tuple.decode(value).string(0))
+                                .orElse("deleted")));
         return texts;
     }
 
@@ -53,7 +56,8 @@ final class DiscardTest {
 
     @EveryStore
     void discardedVersionsOutlastOnlyTheSnapshotsFromBefore(StoreKind kind) {
-        try (var place = kind.place(); Store store = place.open()) {
+        try (var place = kind.place();
+                Store store = place.open()) {
             store.transact(tx -> {
                 Store.Scope.create(tx, ALL);
                 return ALL;
@@ -69,14 +73,19 @@ final class DiscardTest {
             try (var _ = store.snapshot()) {
                 discard(store, first);
                 assertThat(collected(store)).containsExactly("deleted", "c", "b", "a");
-                assertThat(texts(Store.Version.withoutDiscarded(store.versions().scan(ALL, CommitTimestamp.MAX)))).containsExactly("deleted", "a");
+                assertThat(
+                                texts(
+                                        Store.Version.withoutDiscarded(
+                                                store.versions().scan(ALL, CommitTimestamp.MAX))))
+                        .containsExactly("deleted", "a");
             }
 
             assertThat(collected(store)).containsExactly("deleted", "a");
             try (var then = store.snapshot(ALL, first)) {
                 assertThat(then.get(KEY).orElseThrow().tuple().string(0)).isEqualTo("a");
             }
-            assertThatThrownBy(() -> store.checksum(second)).hasMessageContaining("not kept any more");
+            assertThatThrownBy(() -> store.checksum(second))
+                    .hasMessageContaining("not kept any more");
             discard(store, CommitTimestamp.ZERO);
             assertThat(collected(store)).isEmpty();
         }

@@ -331,7 +331,7 @@ final class ReplacementTest {
         Operation failed = ended(replace(oldId));
 
         assertThat(failed.failure().orElseThrow().code()).isEqualTo("precondition_failed");
-assertThat(failed.succeeded()).as("%s", failed).isFalse();
+        assertThat(failed.succeeded()).as("%s", failed).isFalse();
         assertThat(failed.failure().orElseThrow().detail())
                 .contains("cannot wake: [shop]", "archive-location " + archives, "backup-interval");
         assertThat(alerts.take())

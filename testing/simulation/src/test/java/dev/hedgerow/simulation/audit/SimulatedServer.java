@@ -86,7 +86,8 @@ final class SimulatedServer {
                                 Optional.empty(),
                                 folders,
                                 Optional.empty(),
-                                Optional.empty(), Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
                                 Duration.ofDays(1),
                                 ArchiveKeys.NONE,
                                 false));
