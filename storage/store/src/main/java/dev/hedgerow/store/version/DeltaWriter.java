@@ -147,6 +147,8 @@ public final class DeltaWriter {
         /** The next stored version, on which the cursor is. */
         private byte @Nullable [] stored;
 
+        private byte @Nullable [] newest;
+
         /** Whether stored deltas after this point can have the wrong base. */
         private boolean isBroken;
 
@@ -176,8 +178,7 @@ public final class DeltaWriter {
                     isBroken = true;
                 }
                 if (order >= 0) {
-                    at.previous();
-                    stored = isOnKey() ? at.key() : null;
+                    advance();
                 }
                 if (order <= 0) {
                     add(writes.removeFirst());
@@ -186,11 +187,25 @@ public final class DeltaWriter {
             return bytes;
         }
 
+        /**
+         * Goes to the next newer version. It never leaves the key: RocksDB would step over the
+         * deletion markers of all garbage before it, for each key of a range that is collected.
+         */
+        private void advance() {
+            if (Arrays.equals(stored, newest)) {
+                stored = null;
+            } else {
+                at.previous();
+                stored = at.key();
+            }
+        }
+
         /** Finds the predecessor. Most writes are newer than all versions, and need one seek. */
         private void begin() {
             at.seek(StorageFormat.beforeOwnVersions(first));
             boolean hasLater = isOnKey() && Arrays.compareUnsigned(at.key(), first) <= 0;
             if (hasLater) {
+                newest = at.key();
                 at.seek(Arrays.copyOf(first, first.length + 1));
             }
             if (isOnKey()) {
