@@ -192,7 +192,7 @@ final class ArchiveUseCases {
                         .orElseGet(() -> series.require(request.backup()));
         InputStream dump = GraphBackup.read(series, backup);
         return time.isPresent()
-                ? graphs.loadDumpAt(principal, request.name(), dump, time.get(), key)
+                ? new TimedRestore(core, principal, request.name(), time.get()).load(dump, key)
                 : graphs.loadDump(principal, request.name(), dump, key);
     }
 

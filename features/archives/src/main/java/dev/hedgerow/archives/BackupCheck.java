@@ -29,7 +29,7 @@ import java.util.TreeMap;
  *
  * <p>It does not exclude backups, which would then be late by the time of a download.
  */
-public record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
+record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
     static final String KIND = "check-backup";
 
     /** The message of the last check, if that has failed; by the id of the graph, or "cell". */
@@ -42,7 +42,7 @@ public record BackupCheck(Core core) implements OperationType<BackupCheck.Reques
      * @param graph its id; absent for the cell
      * @param backup absent for the newest
      */
-    public record Request(Optional<String> graph, Optional<String> backup) {
+    record Request(Optional<String> graph, Optional<String> backup) {
         String subject() {
             return graph.orElse(CellBackup.CELL);
         }

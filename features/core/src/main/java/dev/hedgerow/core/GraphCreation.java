@@ -4,22 +4,14 @@ import dev.hedgerow.cells.Intent;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.database.host.Copies;
 import dev.hedgerow.database.host.Engine;
-import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
-import dev.hedgerow.graph.MergeRequest;
-import dev.hedgerow.graph.UnlistedGraphs;
-import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Transaction;
-import java.io.InputStream;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -159,77 +151,6 @@ record GraphCreation(Engine engine, Authorizer authorizer, IdempotentExecutor on
                         forked.ifPresent(source -> Copies.recordFork(tx, source, id, name));
                         return id;
                     });
-        }
-    }
-
-    /**
-     * Creates a graph from a dump.
-     *
-     * @param at returns main to its state at this time, before the graph appears
-     */
-    Graph loadDump(
-            Principal principal,
-            String name,
-            InputStream dump,
-            Optional<Instant> at,
-            Optional<String> key) {
-        String act = "load dump " + name + at.map(time -> " at " + time).orElse("");
-        return RequestOperation.ofNewGraph(
-                engine.operations(),
-                principal.origin(),
-                "load-dump",
-                name,
-                Optional.empty(),
-                operation ->
-                        publish(
-                                principal,
-                                name,
-                                key,
-                                act,
-                                Optional.empty(),
-                                () -> {
-                                    Graphs.Staged staged =
-                                            engine.graphs()
-                                                    .stageDump(
-                                                            operation.counted(dump),
-                                                            engine.parts().attachments());
-                                    try {
-                                        at.ifPresent(time ->
-                                                revert(principal, name, staged, time, operation));
-                                    } catch (RuntimeException | Error e) {
-                                        staged.close();
-                                        throw e;
-                                    }
-                                    return staged;
-                                }));
-    }
-
-    private static void revert(
-            Principal principal,
-            String name,
-            Graphs.Staged staged,
-            Instant time,
-            RequestOperation operation) {
-        var request =
-                new MergeRequest.RevertTo(
-                        Branch.MAIN,
-                        new ViewAddress.AtTime(Branch.MAIN, time),
-                        Optional.empty(),
-                        "restore the state of " + time,
-                        principal.actor(),
-                        Optional.empty());
-        try {
-            UnlistedGraphs.revert(staged, principal.tenant(), name, request, operation::progress);
-        } catch (HedgerowException e) {
-            if (e.failure().kind() == Failure.Kind.UNAVAILABLE
-                    || e.failure() == Failure.CANCELLED) {
-                throw e;
-            }
-            throw HedgerowException.causedBy(
-                    e,
-                    e.failure(),
-                    "The backup cannot return to %s; choose another time, or restore without one. %s"
-                            .formatted(time, e.getMessage()));
         }
     }
 

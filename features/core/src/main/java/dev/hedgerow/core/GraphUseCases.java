@@ -32,7 +32,6 @@ import dev.hedgerow.query.Freshness;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.io.InputStream;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +39,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Creates, lists, renames and deletes graphs. */
@@ -186,28 +186,38 @@ public final class GraphUseCases {
      */
     public Summary loadDump(
             Principal principal, String name, InputStream dump, Optional<String> key) {
-        authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
-        return summary(creation.loadDump(principal, name, dump, Optional.empty(), key));
+        List<Graphs.Attachment> parts = engine.parts().attachments();
+        return load(
+                principal,
+                name,
+                key,
+                "load dump " + name,
+                run -> engine.graphs().stageDump(run.counted(dump), parts));
     }
 
-    /** {@link #loadDump}, with main at its state of a time before the graph gets its name. */
-    public Summary loadDumpAt(
+    /** The same for what a function stages. The act identifies the request for its key. */
+    public Summary load(
             Principal principal,
             String name,
-            InputStream dump,
-            Instant time,
-            Optional<String> key) {
+            Optional<String> key,
+            String act,
+            Function<RequestOperation, Graphs.Staged> stage) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
-        try {
-            return summary(creation.loadDump(principal, name, dump, Optional.of(time), key));
-        } catch (HedgerowException e) {
-            try {
-                deletion.removeUnlisted();
-            } catch (HedgerowException postponed) {
-                e.addSuppressed(postponed);
-            }
-            throw e;
-        }
+        return summary(
+                RequestOperation.ofNewGraph(
+                        engine.operations(),
+                        principal.origin(),
+                        "load-dump",
+                        name,
+                        Optional.empty(),
+                        operation ->
+                                creation.publish(
+                                        principal,
+                                        name,
+                                        key,
+                                        act,
+                                        Optional.empty(),
+                                        () -> stage.apply(operation))));
     }
 
     /**

@@ -46,9 +46,7 @@ public final class DumpWriter {
             Key root = context.keys().from();
             // the source stays behind, so the copy belongs to its writers
             Key ownership = new BranchKeys(context.id(), BranchRecord.MAIN).ownership();
-            for (Store.Version version :
-                    Store.Version.withoutDiscarded(
-                            store.versions().scan(context.keys(), now.stamp()))) {
+            for (Store.Version version : versions(context, now)) {
                 if (version.keepsNothing() || version.key().equals(ownership)) {
                     continue;
                 }
@@ -92,6 +90,11 @@ public final class DumpWriter {
         } finally {
             pins.forEach(Store.Snapshot::close);
         }
+    }
+
+    private static Iterable<Store.Version> versions(GraphContext context, Reader now) {
+        return Store.Version.withoutDiscarded(
+                context.store().versions().scan(context.keys(), now.stamp()));
     }
 
     private static void checkNoPendingSchema(Reader now, GraphContext context) {
