@@ -7,6 +7,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.graph.storage.BranchKeys;
 import dev.hedgerow.graph.storage.GraphKeys;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.store.KeyRange;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Dumps and forks. {@link GraphModelTest} compares all commits of random histories. */
+@AlsoReplicated
 class ArchiveTest {
     @TempDir private Path folder;
     private final long seed = Seeds.next();

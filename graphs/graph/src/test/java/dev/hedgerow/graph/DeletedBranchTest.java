@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.storage.BranchRecord;
+import dev.hedgerow.harness.AlsoReplicated;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A deleted branch gives back the space of what nothing reads, and nothing else. */
+@AlsoReplicated
 final class DeletedBranchTest {
     private static final Pattern MARKER = Pattern.compile("<([\\w.]+)>");
     private static final List<String> PEOPLE = List.of("ann", "bob", "cy");

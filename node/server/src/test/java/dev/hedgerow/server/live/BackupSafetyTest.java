@@ -14,6 +14,7 @@ import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.UnlistedGraphs;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.operations.Schedules;
@@ -168,10 +169,11 @@ final class BackupSafetyTest {
     }
 
     /** Returns a time at which the graph has the towns A and B, which it lacks afterwards. */
-    private static Instant emptiedAfter(String graph) {
-        Instant time = core.store().time().plusMillis(1);
-        await(server, () -> core.store().time().isAfter(time.plusMillis(1)));
-        ok(query(server, graph, "MATCH (t:Town) DETACH DELETE t"));
+    private static Instant emptiedAfter(LiveServer node, String graph) {
+        Store store = node.node().core().store();
+        Instant time = store.time().plusMillis(1);
+        await(node, () -> store.time().isAfter(time.plusMillis(1)));
+        ok(query(node, graph, "MATCH (t:Town) DETACH DELETE t"));
         return time;
     }
 
@@ -181,7 +183,7 @@ final class BackupSafetyTest {
         ok(server.post("/v1/graphs", Map.of("name", "open")));
         ok(query(server, "open", "CREATE (:Town {code: 'A'}), (:Town {code: 'B'})"));
         for (String graph : List.of("typed", "open")) {
-            Instant time = emptiedAfter(graph);
+            Instant time = emptiedAfter(server, graph);
             done(server, server.post("/v1/graphs/%s/backup".formatted(graph), null));
 
             Answer restored = ok(restore(graph, graph + "-then", Map.of("at", time.toString())));
@@ -197,9 +199,26 @@ final class BackupSafetyTest {
     }
 
     @Test
+    @SystemTier
+    void clusterRestoresABackupToATime() throws IOException {
+        try (var member = LiveServer.inCluster(folder.resolve("member"))) {
+            member.towns("shop");
+            Instant time = emptiedAfter(member, "shop");
+            done(member, member.post(SHOP + "/backup", null));
+
+            ok(
+                    member.post(
+                            "/v1/restores",
+                            Map.of("graph", "shop", "name", "then", "at", time.toString())));
+
+            assertThat(towns(member, "then")).isEqualTo("A B");
+        }
+    }
+
+    @Test
     void rowsOfAnInterruptedRestoreAreRemoved() {
         server.towns("killed");
-        Instant time = emptiedAfter("killed");
+        Instant time = emptiedAfter(server, "killed");
         done(server, server.post("/v1/graphs/killed/backup", null));
         byte[] dump =
                 ok(server.get("/v1/graphs/killed/dump")).body().getBytes(StandardCharsets.UTF_8);

@@ -87,10 +87,17 @@ public final class EntryBuilder {
         return true;
     }
 
+    /** An imported version has its own timestamp, and names its load in its value. */
+    private static CommitTimestamp load(Versioned row) {
+        return StorageFormat.isImported(row.value()[0])
+                ? StorageFormat.importedBy(row.value(), row.value().length)
+                : row.stamp();
+    }
+
     private void commit(Proposal.Writes proposed, CommitTimestamp stamp) {
         NavigableMap<Key, byte[]> decided = decide(proposed, stamp);
         claims.check(decided);
-        proposed.loaded().forEach(row -> claims.checkOpen(row.stamp()));
+        proposed.loaded().forEach(row -> claims.checkOpen(load(row)));
         write(decided, proposed.conflicts(), stamp);
         writes.addAll(proposed.loaded());
     }
