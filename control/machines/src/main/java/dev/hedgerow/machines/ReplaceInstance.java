@@ -54,6 +54,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
      * Numbers of graphs, and the first of each kind.
      *
      * @param failed placed in the cell, but not on its volume, or hibernated and unreadable
+     * @param absent those of the failed graphs that the volume lacks
      * @param unplaced on the volume, but not placed in the cell
      * @param problems what an operator has to repair
      */
@@ -62,6 +63,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
             String instance,
             int updated,
             int failed,
+            int absent,
             int unplaced,
             List<String> updatedGraphs,
             List<String> failedGraphs,
@@ -139,7 +141,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                                                 String.join(". ", report.problems()))));
         if (!report.problems().isEmpty()) {
             throw HedgerowException.of(
-                    Failure.CORRUPT,
+                    report.absent() > 0 ? Failure.CORRUPT : Failure.PRECONDITION_FAILED,
                     "%s serves %d graphs of the cell %s. %s"
                             .formatted(
                                     to,
@@ -225,6 +227,7 @@ record ReplaceInstance(Machines.Context context) implements OperationType<Replac
                 request.to(),
                 updated.size(),
                 failed.size(),
+                absent.size(),
                 stored.size(),
                 first(updated),
                 first(failed),

@@ -39,6 +39,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Creates, lists, renames and deletes graphs. */
@@ -185,6 +186,22 @@ public final class GraphUseCases {
      */
     public Summary loadDump(
             Principal principal, String name, InputStream dump, Optional<String> key) {
+        List<Graphs.Attachment> parts = engine.parts().attachments();
+        return load(
+                principal,
+                name,
+                key,
+                "load dump " + name,
+                run -> engine.graphs().stageDump(run.counted(dump), parts));
+    }
+
+    /** The same for what a function stages. The act identifies the request for its key. */
+    public Summary load(
+            Principal principal,
+            String name,
+            Optional<String> key,
+            String act,
+            Function<RequestOperation, Graphs.Staged> stage) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, "load a dump");
         return summary(
                 RequestOperation.ofNewGraph(
@@ -198,13 +215,9 @@ public final class GraphUseCases {
                                         principal,
                                         name,
                                         key,
-                                        "load dump " + name,
+                                        act,
                                         Optional.empty(),
-                                        () ->
-                                                engine.graphs()
-                                                        .stageDump(
-                                                                operation.counted(dump),
-                                                                engine.parts().attachments()))));
+                                        () -> stage.apply(operation))));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.hedgerow.graph;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.branch.Branches;
 import dev.hedgerow.graph.branch.CommitPath;
+import dev.hedgerow.graph.branch.DroppedBranches;
 import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.NodeHistory;
 import dev.hedgerow.graph.branch.Tags;
@@ -304,7 +305,7 @@ public final class Graph {
                     branches.delete(tx, name);
                     return name;
                 });
-        branches.purgeDeletedBranches();
+        purgeDeletedBranches();
     }
 
     /**
@@ -341,9 +342,9 @@ public final class Graph {
         return new Tags(graphContext).delete(tx, name);
     }
 
-    /** Removes the remaining rows of deleted branches. */
+    /** Hands the rows of deleted branches to garbage collection, also after a crash. */
     public void purgeDeletedBranches() {
-        branches.purgeDeletedBranches();
+        DroppedBranches.purge(graphContext.store(), id());
     }
 
     /** Previews a merge without resolutions, with its first changes and conflicts. */

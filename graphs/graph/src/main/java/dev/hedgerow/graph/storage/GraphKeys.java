@@ -103,6 +103,15 @@ public final class GraphKeys {
         return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bh"));
     }
 
+    /** Marks a graph that has rows, and is not yet in the catalog. */
+    public static Key unlisted(GraphId graph) {
+        return GRAPH.key("unlisted", graph.value());
+    }
+
+    public static KeyRange unlisted() {
+        return KeyRange.below(GRAPH, Tuple.of("unlisted"));
+    }
+
     /** Marks a deleted graph that can be undeleted. */
     public static Key deleted(String tenant, GraphId graph) {
         return GRAPH.key("deleted", tenant, graph.value());
@@ -130,6 +139,15 @@ public final class GraphKeys {
 
     public static KeyRange deletedBranch(GraphId graph) {
         return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bd"));
+    }
+
+    /** Records that a dropped branch is read only through the history of another one. */
+    public static Key heldBranch(GraphId graph, long holder, long branch) {
+        return GRAPH.key(graph.value(), "bm", holder, branch);
+    }
+
+    public static KeyRange heldBranches(GraphId graph, long holder) {
+        return KeyRange.below(GRAPH, Tuple.of(graph.value(), "bm", holder));
     }
 
     /** The location of the idempotency keys of the graph's writes. */

@@ -48,6 +48,7 @@ public record CellOptions(
             // a copy is in no fleet, and writes no archives
             Stream.of(
                             NodeOption.BACKUP_INTERVAL,
+                            NodeOption.BACKUP_CHECK_INTERVAL,
                             NodeOption.HIBERNATE_AFTER,
                             NodeOption.ON_VOLUME,
                             NodeOption.CELL_TOKEN)

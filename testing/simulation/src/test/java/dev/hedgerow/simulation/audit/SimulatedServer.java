@@ -87,6 +87,7 @@ final class SimulatedServer {
                                 folders,
                                 Optional.empty(),
                                 Optional.empty(),
+                                Optional.empty(),
                                 Duration.ofDays(1),
                                 ArchiveKeys.NONE,
                                 false));
