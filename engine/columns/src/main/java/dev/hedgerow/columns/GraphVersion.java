@@ -202,7 +202,9 @@ public final class GraphVersion {
         return lineage;
     }
 
-    /** Whether its file could not be read. The next version of the commit is read from the store. */
+    /**
+     * Whether its file could not be read. The next version of the commit is read from the store.
+     */
     public boolean isDamaged() {
         return file != null && file.isDamaged();
     }

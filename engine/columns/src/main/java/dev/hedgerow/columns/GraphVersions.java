@@ -2,7 +2,6 @@ package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.VersionReader.Disk;
 import dev.hedgerow.columns.VersionTarget.Base;
-import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -87,11 +86,7 @@ public final class GraphVersions {
      * @param folder for the files
      */
     public GraphVersions(Environment environment, long budget, Path folder, SearchIndexes search) {
-        this(
-                environment.clock(),
-                budget,
-                search,
-                Optional.of(new Disk(environment, folder)));
+        this(environment.clock(), budget, search, Optional.of(new Disk(environment, folder)));
     }
 
     /** The same with search indexes in memory. */

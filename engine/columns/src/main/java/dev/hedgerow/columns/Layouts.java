@@ -1,6 +1,5 @@
 package dev.hedgerow.columns;
 
-import java.util.function.LongConsumer;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.build.TableMigration;
 import dev.hedgerow.columns.chunk.ChunkTarget;
@@ -19,6 +18,7 @@ import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.search.SearchIndexes;
+import java.util.function.LongConsumer;
 
 /** Chooses between the tables of typed and of open graphs. */
 final class Layouts {

@@ -1,7 +1,6 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkTarget;
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.columns.table.Tables;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit.Difference;
@@ -14,6 +13,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.NodeType;
 import dev.hedgerow.schema.Schema;
 import java.util.HashMap;
@@ -51,7 +51,11 @@ public record MergedVersion(
                         base.commit());
         Tables tables = base.tables();
         if (preview.schema().version() != tables.schema().version()) {
-            tables = Layouts.migrated(tables, unsaved(preview.schema()), ChunkTarget.charging(ResourceAccount.current()));
+            tables =
+                    Layouts.migrated(
+                            tables,
+                            unsaved(preview.schema()),
+                            ChunkTarget.charging(ResourceAccount.current()));
         }
         var result =
                 base.with(

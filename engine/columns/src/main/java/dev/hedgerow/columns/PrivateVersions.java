@@ -1,12 +1,12 @@
 package dev.hedgerow.columns;
 
 import dev.hedgerow.columns.chunk.ChunkTarget;
-import dev.hedgerow.kernel.ResourceAccount;
-import java.util.ArrayList;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Schema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,8 +31,8 @@ public final class PrivateVersions {
      * Applies the commits up to a view to a private version. Its entities keep their numbers.
      *
      * @param check is called again and again; it can end the work with an exception
-     * @return empty if the commits and their rows are more than {@code costMax}, are large, or change the
-     *     schema
+     * @return empty if the commits and their rows are more than {@code costMax}, are large, or
+     *     change the schema
      */
     public static Optional<GraphVersion> following(
             GraphVersion own, GraphView view, long costMax, Runnable check) {
@@ -63,8 +63,13 @@ public final class PrivateVersions {
     }
 
     /** A version of an open graph with the uncommitted indexes and constraints of a transaction. */
-    public static GraphVersion withSchema(GraphVersion version, Schema pending, ResourceAccount account) {
-        return version.with(Layouts.migrated(version.tables(), MergedVersion.unsaved(pending), ChunkTarget.charging(account)));
+    public static GraphVersion withSchema(
+            GraphVersion version, Schema pending, ResourceAccount account) {
+        return version.with(
+                Layouts.migrated(
+                        version.tables(),
+                        MergedVersion.unsaved(pending),
+                        ChunkTarget.charging(account)));
     }
 
     /** Applies the changes of a transaction to a committed version. */

@@ -1,8 +1,5 @@
 package dev.hedgerow.columns;
 
-import java.util.Objects;
-import java.util.function.Supplier;
-import dev.hedgerow.graph.Branch;
 import dev.hedgerow.columns.GraphVersion.Size;
 import dev.hedgerow.columns.build.TableBuilder;
 import dev.hedgerow.columns.chunk.ChunkCache;
@@ -12,6 +9,7 @@ import dev.hedgerow.columns.snapshot.SnapshotFolder;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Saved;
 import dev.hedgerow.columns.snapshot.SnapshotFolder.Snapshot;
 import dev.hedgerow.columns.table.Tables;
+import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
@@ -26,8 +24,10 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +90,8 @@ final class VersionReader {
         this.search = search;
         this.budget = budget;
         this.memory = memory;
-        this.files = disk.map(each -> files(budget, each.environment(), each.folder())).orElse(null);
+        this.files =
+                disk.map(each -> files(budget, each.environment(), each.folder())).orElse(null);
     }
 
     /** The folder of snapshot files, and the threads and clock of their writers. */
@@ -100,10 +101,7 @@ final class VersionReader {
         var cache = new ChunkCache(budget);
         var snapshots = new SnapshotFolder(folder, cache);
         return new Files(
-                        snapshots,
-                        cache,
-                        environment,
-                        new Checkpoints(snapshots, environment.threads()));
+                snapshots, cache, environment, new Checkpoints(snapshots, environment.threads()));
     }
 
     /**

@@ -1,9 +1,9 @@
 package dev.hedgerow.cypher;
 
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.RangeList;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.HeapSize;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

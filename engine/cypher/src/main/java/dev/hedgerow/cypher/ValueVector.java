@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher;
 
-import java.util.function.Supplier;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Values of one expression for a batch of rows. Numbers are stored without an object for each. */
@@ -89,7 +89,10 @@ public final class ValueVector {
 
     public @Nullable Object get(int row) {
         return switch (kind) {
-            case OBJECTS -> objects[row] instanceof Deferred deferred ? deferred.value().get() : objects[row];
+            case OBJECTS ->
+                    objects[row] instanceof Deferred deferred
+                            ? deferred.value().get()
+                            : objects[row];
             case INTEGERS -> hasNulls && nulls[row] ? null : (Object) integers[row];
             case FLOATS -> hasNulls && nulls[row] ? null : (Object) floats[row];
         };

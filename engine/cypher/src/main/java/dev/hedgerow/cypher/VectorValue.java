@@ -1,7 +1,7 @@
 package dev.hedgerow.cypher;
 
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.HeapSize;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

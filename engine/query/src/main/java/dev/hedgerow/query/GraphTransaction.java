@@ -1,6 +1,5 @@
 package dev.hedgerow.query;
 
-import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.columns.PrivateVersions;
 import dev.hedgerow.cypher.Cancellation;
@@ -12,6 +11,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import dev.hedgerow.query.transaction.Workspace;
@@ -102,7 +102,8 @@ public final class GraphTransaction implements AutoCloseable {
                         options.cancellation(),
                         job,
                         Optional.of(entry));
-        QueryExecutor.Plan plan = executor.admitAndPlan(call, each -> withPending(version(each), each.account()));
+        QueryExecutor.Plan plan =
+                executor.admitAndPlan(call, each -> withPending(version(each), each.account()));
         PreparedQuery query = plan.query();
         Optional<SchemaRule.Command> command = query.command(request.parameters());
         if (command.isPresent()) {

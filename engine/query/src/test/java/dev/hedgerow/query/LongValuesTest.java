@@ -69,9 +69,14 @@ final class LongValuesTest {
     private Queries node(String name) {
         var settings =
                 new Queries.Settings(
-                        BUDGET, Optional.of(folder.resolve(name)), 256 << 20, 2, Duration.ofDays(1));
+                        BUDGET,
+                        Optional.of(folder.resolve(name)),
+                        256 << 20,
+                        2,
+                        Duration.ofDays(1));
         var operations = new Operations(fixture.store, fixture.environment);
-        return new Queries(fixture.store, fixture.graphs, operations, settings, fixture.environment);
+        return new Queries(
+                fixture.store, fixture.graphs, operations, settings, fixture.environment);
     }
 
     private QueryAnswer run(Queries on, String branch, String cypher, Map<String, ?> parameters) {
@@ -173,31 +178,44 @@ final class LongValuesTest {
         var later = new ArrayList<>(model.values());
         later.removeIf(doc -> doc.text().compareTo(text) < 0);
         later.sort(Comparator.comparing(Doc::text));
-        String sought = "MATCH (d:Doc) WHERE d.text >= $text RETURN d.text ORDER BY d.text LIMIT 40";
+        String sought =
+                "MATCH (d:Doc) WHERE d.text >= $text RETURN d.text ORDER BY d.text LIMIT 40";
         List<?> first = later.stream().limit(40).map(doc -> List.of(doc.text())).toList();
-        assertThat(run(queries, branch, sought, Map.of("text", text)).rows().equals(first)).isTrue();
+        assertThat(run(queries, branch, sought, Map.of("text", text)).rows().equals(first))
+                .isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void changesAllOverAFileNeedMemoryOnlyForTheirValues(boolean isTyped) {
         create(isTyped);
-        var _ = rows("UNWIND range(1, 12000) AS k CREATE (:Doc {k: k, text: k + '%s'})".formatted("a".repeat(200)));
+        var _ =
+                rows(
+                        "UNWIND range(1, 12000) AS k CREATE (:Doc {k: k, text: k + '%s'})"
+                                .formatted("a".repeat(200)));
         queries = node("first");
         var _ = rows("MATCH (d:Doc) RETURN count(d)");
 
         QueryAnswer answer =
-                run(queries, "main", "MATCH (d:Doc) WHERE d.k % 500 = 0 SET d.text = 'b'", Map.of());
+                run(
+                        queries,
+                        "main",
+                        "MATCH (d:Doc) WHERE d.k % 500 = 0 SET d.text = 'b'",
+                        Map.of());
 
         assertThat(answer.version().bytes()).isLessThan(BUDGET / 2);
-        assertThat(rows("MATCH (d:Doc) WHERE size(d.text) = 1 RETURN count(d)")).hasToString("[[24]]");
+        assertThat(rows("MATCH (d:Doc) WHERE size(d.text) = 1 RETURN count(d)"))
+                .hasToString("[[24]]");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void fileThatIsDamagedWhileItIsInUseCostsNoAnswer(boolean isTyped) throws IOException {
         create(isTyped);
-        var _ = rows("UNWIND range(1, 300) AS k CREATE (:Doc {k: k, text: '%s'})".formatted("a".repeat(10_000)));
+        var _ =
+                rows(
+                        "UNWIND range(1, 300) AS k CREATE (:Doc {k: k, text: '%s'})"
+                                .formatted("a".repeat(10_000)));
         try (var all = Files.walk(folder)) {
             Path path = all.filter(Files::isRegularFile).findFirst().orElseThrow();
             try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
@@ -232,19 +250,28 @@ final class LongValuesTest {
         String text = "a".repeat(200_000);
         var _ = run(queries, "main", "CREATE (:Doc {k: 1, text: $text})", Map.of("text", text));
 
-        assertThat(rows("MATCH (d:Doc) UNWIND range(1, 3000) AS i WITH d.text AS t RETURN sum(size(t))"))
+        assertThat(
+                        rows(
+                                "MATCH (d:Doc) UNWIND range(1, 3000) AS i WITH d.text AS t RETURN sum(size(t))"))
                 .hasToString("[[600000000]]");
     }
 
     @Test
     void listOfJsonKeepsItsElementsWhenAnotherPropertyChanges() {
         create(true);
-        var _ = rows("CREATE (:Doc {k: 1, notes: [{role: 'user', at: [1, null]}, 2.5, true, [1]]})");
+        var _ =
+                rows(
+                        "CREATE (:Doc {k: 1, notes: [{role: 'user', at: [1, null]}, 2.5, true, [1]]})");
         // the texts move the graph to a file
-        var _ = rows("UNWIND range(2, 99) AS k CREATE (:Doc {k: k, text: '%s'})".formatted("a".repeat(10_000)));
+        var _ =
+                rows(
+                        "UNWIND range(2, 99) AS k CREATE (:Doc {k: k, text: '%s'})"
+                                .formatted("a".repeat(10_000)));
         queries = node("first");
 
-        assertThat(rows("MATCH (d:Doc {k: 1}) SET d.title = 'chat' RETURN d.notes, d.notes[0].role"))
+        assertThat(
+                        rows(
+                                "MATCH (d:Doc {k: 1}) SET d.title = 'chat' RETURN d.notes, d.notes[0].role"))
                 .hasToString("[[[{at=[1, null], role=user}, 2.5, true, [1]], user]]");
     }
 }

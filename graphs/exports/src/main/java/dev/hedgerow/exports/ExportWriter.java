@@ -30,7 +30,8 @@ import java.util.function.LongConsumer;
  */
 public final class ExportWriter {
     /** The values of a part before encoding. */
-    private static final long PART_BYTES = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 56);
+    private static final long PART_BYTES =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 56);
 
     /**
      * The heap for a byte of them, an estimate: dictionaries, pages, the file's buffer and its

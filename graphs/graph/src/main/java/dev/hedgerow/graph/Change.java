@@ -1,7 +1,7 @@
 package dev.hedgerow.graph;
 
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.Schema;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.hedgerow.http;
 
-import tools.jackson.core.util.ByteArrayBuilder;
 import dev.hedgerow.core.EventSink;
 import dev.hedgerow.core.LineSink;
 import dev.hedgerow.core.Problems;
@@ -22,6 +21,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.ByteArrayBuilder;
 
 /** Writes one response. A failure after its start becomes its last line or event. */
 final class ReplyWriter {

@@ -1,6 +1,5 @@
 package dev.hedgerow.http;
 
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.core.EventSink;
@@ -26,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,8 @@ class HttpServerTest {
             case "bug" -> throw new IllegalStateException("an error of the test");
             case "huge" -> Reply.ok(HUGE);
             case "written" -> new Reply.Committed(Reply.ok(HUGE), 0, Reply.ok("brief"));
-            case "streamed" -> new Reply.Committed(Reply.lines(_ -> {}), 2 << 20, Reply.ok("brief"));
+            case "streamed" ->
+                    new Reply.Committed(Reply.lines(_ -> {}), 2 << 20, Reply.ok("brief"));
             case "busy" -> throw HedgerowException.of(Failure.OVERLOADED);
             default -> Reply.ok(Map.of("name", call.parameter("thing")));
         };

@@ -1,6 +1,5 @@
 package dev.hedgerow.acceptance;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Query;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -197,7 +197,11 @@ final class DataShapesTest {
             List<?> rows =
                     IntStream.range(first, Math.min(to, first + batch))
                             .mapToObj(k ->
-                                    Map.of("labels", shape.labels(k, isTyped), "properties", row(k)))
+                                    Map.of(
+                                            "labels",
+                                            shape.labels(k, isTyped),
+                                            "properties",
+                                            row(k)))
                             .toList();
             var parameters = new LinkedHashMap<String, @Nullable Object>();
             parameters.put("rows", rows);
@@ -239,7 +243,14 @@ final class DataShapesTest {
                         "edge", "Relationship",
                         "from", id(0, 0),
                         "to", id(k, 0),
-                        "data", Map.of("id", id(k, 1 + number), "type", "TO", "properties", Map.of()));
+                        "data",
+                                Map.of(
+                                        "id",
+                                        id(k, 1 + number),
+                                        "type",
+                                        "TO",
+                                        "properties",
+                                        Map.of()));
     }
 
     private static String id(int k, int number) {

@@ -67,7 +67,12 @@ final class EdgeSink implements ColumnSink {
         }
         for (Property property : type.properties()) {
             fields.add(new RowField.Value(property));
-            columns.add(new ColumnBuilder(new ColumnType(property.type()), true, type.properties().size(), chunks));
+            columns.add(
+                    new ColumnBuilder(
+                            new ColumnType(property.type()),
+                            true,
+                            type.properties().size(),
+                            chunks));
         }
     }
 

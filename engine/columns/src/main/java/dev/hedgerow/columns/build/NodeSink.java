@@ -35,7 +35,8 @@ final class NodeSink implements ColumnSink {
         this.type = type;
         this.ids =
                 type.hasGeneratedId()
-                        ? new ColumnBuilder(new ColumnType(ValueType.Scalar.STRING), false, 1, chunks)
+                        ? new ColumnBuilder(
+                                new ColumnType(ValueType.Scalar.STRING), false, 1, chunks)
                         : null;
         List<ColumnType> key =
                 type.key().stream().map(each -> new ColumnType(each.type())).toList();
@@ -45,7 +46,8 @@ final class NodeSink implements ColumnSink {
             columns.add(
                     new ColumnBuilder(
                             new ColumnType(property.type()),
-                            !type.key().contains(property), type.properties().size(),
+                            !type.key().contains(property),
+                            type.properties().size(),
                             chunks));
         }
     }

@@ -88,8 +88,7 @@ public final class TableMigration {
                 .build();
     }
 
-    private List<Column> columns(
-            EntityType type, EntityType old, List<Column> columns, int rows) {
+    private List<Column> columns(EntityType type, EntityType old, List<Column> columns, int rows) {
         var migrated = new ArrayList<Column>();
         for (Property property : type.properties()) {
             migrated.add(

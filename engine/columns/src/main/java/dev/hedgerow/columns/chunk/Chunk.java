@@ -41,7 +41,8 @@ public abstract sealed class Chunk
             case LongChunk _, IntChunk _ -> ChunkBuilder.Form.NUMBER;
             case DoubleChunk _ -> ChunkBuilder.Form.REAL;
             case CodeChunk _, TextChunk _ -> ChunkBuilder.Form.TEXT;
-            case ObjectChunk objects -> objects.isText() ? ChunkBuilder.Form.TEXT : ChunkBuilder.Form.OBJECT;
+            case ObjectChunk objects ->
+                    objects.isText() ? ChunkBuilder.Form.TEXT : ChunkBuilder.Form.OBJECT;
         };
     }
 

@@ -1,15 +1,8 @@
 package dev.hedgerow.columns.chunk;
 
 import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.cypher.PointValue;
-import dev.hedgerow.cypher.VectorValue;
-import dev.hedgerow.kernel.FloatList;
-import dev.hedgerow.schema.Blob;
 import java.nio.charset.StandardCharsets;
-import java.time.temporal.Temporal;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -76,7 +76,8 @@ public final class ChunkFile {
     /** Opens a file of an earlier process. No other object may append to it. */
     public static ChunkFile open(Path path, ChunkCache cache) {
         try {
-            FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+            FileChannel channel =
+                    FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
             return new ChunkFile(path, cache, channel, channel.size());
         } catch (IOException e) {
             throw failed(e, path);
@@ -180,7 +181,9 @@ public final class ChunkFile {
                 }
             }
             if (FRAME + bytes.remaining() > buffer.remaining()) {
-                write(framed(ByteBuffer.allocate(FRAME + bytes.remaining()), bytes, checksum).flip());
+                write(
+                        framed(ByteBuffer.allocate(FRAME + bytes.remaining()), bytes, checksum)
+                                .flip());
             } else {
                 var _ = framed(buffer, bytes, checksum);
             }

@@ -1,19 +1,18 @@
 package dev.hedgerow.columns.chunk;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The form of a column's chunks in files: {@code [1 B kind][4 B rows][4 B words of the null
- * bitmap][bitmap][values]}. Texts are their ends and their bytes. Objects are
- * {@code [4 B pages][their places]}, and then each value that is not null: {@linkplain #encoded
- * itself}, or {@code [1 B tag][2 B page][2 B index][4 B size]} for one on an overflow page.
+ * bitmap][bitmap][values]}. Texts are their ends and their bytes. Objects are {@code [4 B
+ * pages][their places]}, and then each value that is not null: {@linkplain #encoded itself}, or
+ * {@code [1 B tag][2 B page][2 B index][4 B size]} for one on an overflow page.
  *
  * @param dictionary of the column
  * @param encode gives the bytes of a value in an {@link ObjectChunk}
@@ -23,6 +22,7 @@ public record ColumnFormat(
         Dictionary dictionary, Function<Object, byte[]> encode, Function<byte[], Object> decode)
         implements ChunkFormat<Chunk> {
     private static final int HEADER = 1 + 2 * Integer.BYTES;
+
     /** A value with more bytes in memory goes to an overflow page. */
     private static final int INLINE_MAX = 320;
 
@@ -156,7 +156,8 @@ public record ColumnFormat(
                 int[] ends = integers(bytes, rows);
                 yield new TextChunk(rest(bytes), ends, nulls);
             }
-            case OBJECT, LONG_TEXT -> ObjectChunk.of(objects(bytes, rows, nulls, file), kind == LONG_TEXT);
+            case OBJECT, LONG_TEXT ->
+                    ObjectChunk.of(objects(bytes, rows, nulls, file), kind == LONG_TEXT);
             default -> throw new IllegalStateException("No kind of chunk " + kind);
         };
     }

@@ -92,7 +92,11 @@ final class StoredChunk<T> extends CachedChunk<T> {
 
     /** Appends where the chunk is, and how large. */
     void writePlace(ByteBuffer into) {
-        into.putLong(position).putInt(length).putInt(checksum).putLong(bytes).putLong(overflowBytes);
+        into.putLong(position)
+                .putInt(length)
+                .putInt(checksum)
+                .putLong(bytes)
+                .putLong(overflowBytes);
     }
 
     static <T> StoredChunk<T> readPlace(ByteBuffer from, ChunkFormat<T> format, ChunkFile file) {

@@ -1,16 +1,14 @@
 package dev.hedgerow.columns.open;
 
+import dev.hedgerow.columns.chunk.Dictionary;
+import java.nio.charset.StandardCharsets;
 import java.util.AbstractSet;
 import java.util.Iterator;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
-import dev.hedgerow.columns.chunk.Dictionary;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Dictionary encoding of the label sets of nodes, or of the types of relationships. All versions of
@@ -63,10 +61,11 @@ final class LabelSets {
         if (known == null) {
             String all = new String(dictionary.utf8(code), StandardCharsets.UTF_8);
             List<String> parts = List.of(all.split(END, -1));
-            known = new Labels(
-                    parts.subList(0, parts.size() - 1).stream()
-                            .map(name -> names.computeIfAbsent(name, _ -> name))
-                            .toList());
+            known =
+                    new Labels(
+                            parts.subList(0, parts.size() - 1).stream()
+                                    .map(name -> names.computeIfAbsent(name, _ -> name))
+                                    .toList());
             decoded.put(code, known);
         }
         return known;

@@ -1,9 +1,5 @@
 package dev.hedgerow.columns.open;
 
-import java.util.function.LongConsumer;
-import java.util.function.UnaryOperator;
-import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.graph.Node;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Paged;
@@ -11,7 +7,9 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.EntityKey;
 import dev.hedgerow.graph.GraphView;
+import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.Schema;
@@ -20,10 +18,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Buffers the changes of an open graph, and chooses the cluster of each new entity. Used by one
@@ -220,17 +219,20 @@ public final class OpenEditor {
                         tables,
                         view.nodes(schema.node(OpenRow.NODE).orElseThrow()),
                         (editor, node) ->
-                                editor.addNode(OpenEntity.of(OpenRow.of(node.values()), -1, -1)), fit);
+                                editor.addNode(OpenEntity.of(OpenRow.of(node.values()), -1, -1)),
+                        fit);
         tables =
                 inBatches(
                         tables,
                         view.nodes(schema.node(OpenRow.RETIRED).orElseThrow()),
-                        (editor, node) -> editor.setRetired(id(node.key()), true), fit);
+                        (editor, node) -> editor.setRetired(id(node.key()), true),
+                        fit);
         tables =
                 inBatches(
                         tables,
                         view.edges(schema.edges().getFirst()),
-                        (editor, edge) -> editor.addRelationship(editor.entity(edge)), fit);
+                        (editor, edge) -> editor.addRelationship(editor.entity(edge)),
+                        fit);
         OpenTable relationships = tables.relationships();
         var links = new LinkedHashMap<String, Links>();
         for (Map.Entry<String, int[]> cluster : relationships.layout().chunks().entrySet()) {
@@ -250,14 +252,19 @@ public final class OpenEditor {
      * blocks for each batch.
      */
     private static <T> OpenTables inBatches(
-            OpenTables start, Iterable<T> rows, BiConsumer<OpenEditor, T> add, UnaryOperator<OpenTables> fit) {
+            OpenTables start,
+            Iterable<T> rows,
+            BiConsumer<OpenEditor, T> add,
+            UnaryOperator<OpenTables> fit) {
         OpenTables tables = start;
         long unmeasured = 0;
         for (Iterator<T> left = rows.iterator(); left.hasNext(); ) {
             var editor = new OpenEditor(tables);
             for (int i = 0; i < BATCH && unmeasured < MEASURED_BYTES && left.hasNext(); i++) {
                 T row = left.next();
-                unmeasured += HeapSize.of(row instanceof Node node ? node.values() : ((Edge) row).values());
+                unmeasured +=
+                        HeapSize.of(
+                                row instanceof Node node ? node.values() : ((Edge) row).values());
                 add.accept(editor, row);
             }
             tables =

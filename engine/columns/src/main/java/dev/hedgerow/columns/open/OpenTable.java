@@ -1,9 +1,9 @@
 package dev.hedgerow.columns.open;
 
-import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.ChunkFormat;
+import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.chunk.Hashes;
@@ -208,7 +208,8 @@ record OpenTable(
     }
 
     OpenTable withColumns(Set<String> names, ChunkTarget target) {
-        return new OpenTable(layout, fixed, identities, properties.withColumns(names, target), index);
+        return new OpenTable(
+                layout, fixed, identities, properties.withColumns(names, target), index);
     }
 
     OpenTable in(ChunkFile file) {
@@ -240,7 +241,9 @@ record OpenTable(
 
     void measure(Footprint.Visitor visitor) {
         // a label set is also in memory as an object
-        visitor.visit(layout.labels(), labels -> labels.dictionary().bytes() + 128L * labels.dictionary().size());
+        visitor.visit(
+                layout.labels(),
+                labels -> labels.dictionary().bytes() + 128L * labels.dictionary().size());
         visitor.visit(layout.counts(), Footprint.INTEGERS);
         fixed.all().forEach(each -> each.measure(visitor, Footprint.INTEGERS));
         identities.measure(visitor);
@@ -271,7 +274,9 @@ record OpenTable(
         var chunks = new LinkedHashMap<String, int[]>();
         TablesDirectory.names(in)
                 .forEach(name ->
-                        chunks.put(name, ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file)));
+                        chunks.put(
+                                name,
+                                ChunkFormat.INTEGERS.read(TablesDirectory.section(in), file)));
         Fixed fixed =
                 empty().fixed()
                         .map(_ ->

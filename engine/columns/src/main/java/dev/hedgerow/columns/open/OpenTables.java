@@ -1,7 +1,7 @@
 package dev.hedgerow.columns.open;
 
-import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.ChunkFile;
+import dev.hedgerow.columns.chunk.ChunkTarget;
 import dev.hedgerow.columns.chunk.Footprint;
 import dev.hedgerow.columns.table.Adjacency;
 import dev.hedgerow.columns.table.Column;

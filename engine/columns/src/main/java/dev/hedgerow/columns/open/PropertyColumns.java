@@ -1,8 +1,8 @@
 package dev.hedgerow.columns.open;
 
 import dev.hedgerow.columns.chunk.ChunkTarget;
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.columns.table.Column;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.schema.OpenValues;
 import java.util.LinkedHashMap;
 import java.util.Map;

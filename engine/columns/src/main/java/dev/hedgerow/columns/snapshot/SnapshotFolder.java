@@ -2,7 +2,6 @@ package dev.hedgerow.columns.snapshot;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.util.concurrent.locks.ReentrantLock;
 import dev.hedgerow.columns.chunk.ChunkCache;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.open.OpenTables;
@@ -26,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -93,12 +93,13 @@ public final class SnapshotFolder {
             }
             // versions of several branches can spill at once
             long next = present.isEmpty() ? 1 : number(present.getFirst()) + 1;
-            ChunkFile file = LongStream.iterate(next, number -> number + 1)
-                    .mapToObj(
-                            number -> ChunkFile.create(files.resolve(Long.toString(number)), cache))
-                    .flatMap(Optional::stream)
-                    .findFirst()
-                    .orElseThrow();
+            ChunkFile file =
+                    LongStream.iterate(next, number -> number + 1)
+                            .mapToObj(number ->
+                                    ChunkFile.create(files.resolve(Long.toString(number)), cache))
+                            .flatMap(Optional::stream)
+                            .findFirst()
+                            .orElseThrow();
             open.put(file.path(), file);
             return file;
         } catch (IOException e) {

@@ -1,8 +1,8 @@
 package dev.hedgerow.columns.table;
 
-import dev.hedgerow.columns.chunk.ChunkEditor;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkBuilder;
+import dev.hedgerow.columns.chunk.ChunkEditor;
 import dev.hedgerow.columns.chunk.ChunkFile;
 import dev.hedgerow.columns.chunk.CodeChunk;
 import dev.hedgerow.columns.chunk.Dictionary;
@@ -20,7 +20,6 @@ import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.cypher.ValueVector;
 import dev.hedgerow.schema.Property;
 import java.nio.ByteBuffer;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +51,12 @@ public final class Column {
         this(type, dictionary, chunks, new ColumnIndex(), 0);
     }
 
-    private Column(ColumnType type, Dictionary dictionary, Paged<Chunk> chunks, ColumnIndex index, long growth) {
+    private Column(
+            ColumnType type,
+            Dictionary dictionary,
+            Paged<Chunk> chunks,
+            ColumnIndex index,
+            long growth) {
         this.growth = growth;
         this.index = index;
         this.type = type;

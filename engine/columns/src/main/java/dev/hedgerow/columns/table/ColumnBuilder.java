@@ -1,10 +1,9 @@
 package dev.hedgerow.columns.table;
 
-import dev.hedgerow.columns.chunk.ColumnFormat;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkBuilder;
-import dev.hedgerow.columns.chunk.ChunkFormat;
 import dev.hedgerow.columns.chunk.ChunkTarget;
+import dev.hedgerow.columns.chunk.ColumnFormat;
 import dev.hedgerow.columns.chunk.Dictionary;
 import dev.hedgerow.columns.chunk.Paged;
 

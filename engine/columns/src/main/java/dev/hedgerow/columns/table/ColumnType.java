@@ -121,7 +121,8 @@ public record ColumnType(ValueType type) {
         return switch (type) {
             case ValueType.ListOf(ValueType element) -> {
                 var each = new ColumnType(element);
-                yield ((List<?>) stored).stream().map(isJsonList() ? each::typed : each::typedElement).toList();
+                yield ((List<?>) stored)
+                        .stream().map(isJsonList() ? each::typed : each::typedElement).toList();
             }
             case ValueType.VectorOf _ -> vector((VectorValue) stored);
             case ValueType.Scalar scalar ->
@@ -183,7 +184,8 @@ public record ColumnType(ValueType type) {
     Object value(Object stored) {
         if (!(type instanceof ValueType.Scalar scalar)) {
             return isJsonList()
-                    ? ((List<?>) stored).stream().map(new ColumnType(ValueType.Scalar.JSON)::value).toList()
+                    ? ((List<?>) stored)
+                            .stream().map(new ColumnType(ValueType.Scalar.JSON)::value).toList()
                     : stored;
         }
         return switch (scalar) {

@@ -1,19 +1,19 @@
 package dev.hedgerow.columns.table;
 
-import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import dev.hedgerow.columns.chunk.ObjectChunk;
 import dev.hedgerow.columns.chunk.Chunk;
 import dev.hedgerow.columns.chunk.ChunkBuilder.Form;
 import dev.hedgerow.columns.chunk.CodeChunk;
 import dev.hedgerow.columns.chunk.DoubleChunk;
+import dev.hedgerow.columns.chunk.ObjectChunk;
 import dev.hedgerow.columns.chunk.TextChunk;
 import dev.hedgerow.cypher.ValueRange;
 import dev.hedgerow.kernel.ResourceAccount;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +118,8 @@ final class RowSorter {
 
     /** Holds only the two values that it compares, since they are long. */
     private void sortByComparison(Run run) {
-        Integer[] sorted = Arrays.stream(rows, run.from(), run.to()).boxed().toArray(Integer[]::new);
+        Integer[] sorted =
+                Arrays.stream(rows, run.from(), run.to()).boxed().toArray(Integer[]::new);
         Arrays.sort(
                 sorted,
                 (left, right) -> {

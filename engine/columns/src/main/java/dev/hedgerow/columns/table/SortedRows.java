@@ -7,7 +7,6 @@ import dev.hedgerow.kernel.ResourceAccount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 

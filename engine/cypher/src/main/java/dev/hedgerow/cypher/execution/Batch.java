@@ -1,12 +1,12 @@
 package dev.hedgerow.cypher.execution;
 
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Map;
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.cypher.ValueVector;
+import dev.hedgerow.kernel.HeapSize;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,11 @@
 package dev.hedgerow.cypher.execution;
 
-import java.util.List;
-import dev.hedgerow.cypher.value.Container;
-import dev.hedgerow.kernel.HeapSize;
-import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.ValueSizes;
+import dev.hedgerow.cypher.value.Container;
 import dev.hedgerow.cypher.value.Reservation;
+import dev.hedgerow.kernel.HeapSize;
 import java.util.BitSet;
-import java.util.Collection;
-import java.util.Map;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +36,9 @@ public record CompiledExpression(Evaluator evaluator, BitSet reads, String text)
 
     /** A stored list is measured in full, because its first elements say nothing about the rest. */
     private static long size(@Nullable Object value) {
-        return value instanceof List<?> list && !(list instanceof Container) && !ValueSizes.isPacked(list)
+        return value instanceof List<?> list
+                        && !(list instanceof Container)
+                        && !ValueSizes.isPacked(list)
                 ? HeapSize.of(list)
                 : ValueSizes.of(value);
     }

@@ -144,7 +144,10 @@ public final class Execution {
         return batch(FIRST_ROWS);
     }
 
-    /** The batch for the next rows of an operator: the last one, a larger one if it was full, or a smaller one after {@link #observe}. */
+    /**
+     * The batch for the next rows of an operator: the last one, a larger one if it was full, or a
+     * smaller one after {@link #observe}.
+     */
     public Batch next(Batch last) {
         last.reuse();
         boolean grows = last.wasFull() && last.capacity() < rowsMax;

@@ -1,8 +1,5 @@
 package dev.hedgerow.core.rest;
 
-import java.util.function.Function;
-import dev.hedgerow.query.QueryAnswer;
-import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult.QueryLine;
 import dev.hedgerow.core.Call;
@@ -10,13 +7,16 @@ import dev.hedgerow.core.CypherUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Reply;
+import dev.hedgerow.cypher.ValueSizes;
 import dev.hedgerow.kernel.Clock;
+import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a query, and answers with its whole result or with a stream of rows. */
@@ -68,7 +68,10 @@ public final class QueryReplies {
         CypherUseCases.QueryResponse response = cypher.query(principal, graph, request);
         double millis = milliseconds(begun);
         Function<CypherUseCases.QueryResponse, Reply> reply =
-                each -> streamed ? lines(each, form, millis) : Reply.ok(QueryViews.result(each, form, millis));
+                each ->
+                        streamed
+                                ? lines(each, form, millis)
+                                : Reply.ok(QueryViews.result(each, form, millis));
         QueryAnswer answer = response.answer();
         if (answer.committed().isEmpty() || answer.rows().isEmpty()) {
             return reply.apply(response);

@@ -1,8 +1,5 @@
 package dev.hedgerow.graph.branch;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.function.Predicate;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.Lineage;
@@ -20,10 +17,10 @@ import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Reader.Entry;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The path from any commit of a graph to a view: back to their common ancestor, then forwards. Only

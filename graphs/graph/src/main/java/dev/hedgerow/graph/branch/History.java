@@ -207,8 +207,8 @@ public final class History {
     }
 
     /** Fails with LIMIT_EXCEEDED if there are too many keys for one comparison. */
-    public static void refuseTooMany(Set<Ref> refs) {
-        if (refs.size() > KEYS_MAX) {
+    public static void refuseTooMany(int keys) {
+        if (keys > KEYS_MAX) {
             throw HedgerowException.of(
                     Failure.LIMIT_EXCEEDED,
                     "More than %,d rows have changed, which is more than can be compared: compare views that are closer together"
@@ -219,17 +219,15 @@ public final class History {
     /** At most {@code max} keys that commits after the timestamp have changed. */
     public static Set<Ref> changedSince(
             BranchOverlay branchOverlay, CommitTimestamp after, int max) {
-        return first(max, more -> eachChangedSince(branchOverlay, after, more));
-    }
-
-    /** At most {@code max} different keys of a walk over changed keys. */
-    public static Set<Ref> first(int max, Predicate<Predicate<Ref>> walk) {
         var refs = new LinkedHashSet<Ref>();
         var _ =
-                walk.test(ref -> {
-                    refs.add(ref);
-                    return refs.size() < max;
-                });
+                eachChangedSince(
+                        branchOverlay,
+                        after,
+                        ref -> {
+                            refs.add(ref);
+                            return refs.size() < max;
+                        });
         return refs;
     }
 

@@ -18,12 +18,10 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.schema.EntityType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader.Entry;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,19 +44,18 @@ public final class Differences {
             CommitTimestamp common = MergeBase.commonUntil(from.lineage(), to.lineage());
             RowMapper before = graphContext.rows(from.branch().schemaVersion());
             RowMapper after = graphContext.rows(to.branch().schemaVersion());
-            Set<Ref> touched = new HashSet<>();
+            var seen = new SeenRefs();
             var page = new ChangePage(selection);
             var tally = new Counts.Tally();
             Predicate<Ref> look =
                     ref -> {
-                        if (touched.contains(ref)) {
+                        if (!seen.add(ref)) {
                             return true;
                         }
-                        if (page.hasMore() && touched.size() == History.KEYS_MAX) {
+                        if (page.hasMore() && seen.size() > History.KEYS_MAX) {
                             return false;
                         }
-                        touched.add(ref);
-                        History.refuseTooMany(touched);
+                        History.refuseTooMany(seen.size());
                         Side old = side(from, before, ref);
                         change(ref, old, side(to, after, ref).aligned(ref, old))
                                 .ifPresent(change -> {

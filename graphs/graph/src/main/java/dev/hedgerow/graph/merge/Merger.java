@@ -7,7 +7,6 @@ import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.branch.ValueOrigins;
 import dev.hedgerow.graph.merge.MergeCommit.MergeAborted;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
@@ -19,6 +18,7 @@ import dev.hedgerow.graph.storage.IdempotencyRecord;
 import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.ResolvedView;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.Violations;
 import dev.hedgerow.graph.write.ChangeSet;
 import dev.hedgerow.graph.write.ChangeSetCommit;
@@ -29,9 +29,12 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -40,7 +43,13 @@ import java.util.function.Supplier;
  */
 public final class Merger {
     /** The maximum number of changed keys in a merge that is one transaction. */
-    static final int KEYS_MAX = 100_000;
+    private static final int KEYS_MAX = 100_000;
+
+    /** The same in bytes, because keys can be long and the heap small. */
+    private static final long KEY_BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
+
+    /** The objects around the values of a key. */
+    private static final int KEY_BYTES = 250;
 
     private final GraphContext graphContext;
     private final BulkMerge large;
@@ -48,6 +57,26 @@ public final class Merger {
     public Merger(GraphContext graphContext) {
         this.graphContext = graphContext;
         this.large = new BulkMerge(graphContext);
+    }
+
+    /**
+     * The different keys of a walk over changed keys.
+     *
+     * @throws TooLarge if they are too many for one transaction
+     */
+    static Set<Ref> changedKeys(Predicate<Predicate<Ref>> walk) {
+        var keys = new LinkedHashSet<Ref>();
+        long[] bytes = {0};
+        BooleanSupplier fits = () -> keys.size() <= KEYS_MAX && bytes[0] <= KEY_BYTES_MAX;
+        var _ =
+                walk.test(ref -> {
+                    bytes[0] += keys.add(ref) ? KEY_BYTES + Sizes.of(ref.tuple()) : 0;
+                    return fits.getAsBoolean();
+                });
+        if (!fits.getAsBoolean()) {
+            throw new TooLarge();
+        }
+        return keys;
     }
 
     /** See {@code Graph.mergeBase}. */
@@ -249,10 +278,7 @@ public final class Merger {
 
         /** Fills the change set. Returns the changes of the other branch, empty if it has none. */
         Set<Ref> plan() {
-            Set<Ref> changed = History.first(KEYS_MAX + 1, source::eachChanged);
-            if (changed.size() > KEYS_MAX) {
-                throw new TooLarge();
-            }
+            Set<Ref> changed = changedKeys(source::eachChanged);
             long bytesMax = graphContext.loads().transactionBytes();
             new MergePlan(sides, changeSet, reader, threeWayMerge, bytesMax).apply(changed);
             sides.findDroppedWrites(threeWayMerge.conflicts(), graphContext.loads());

@@ -7,7 +7,6 @@ import dev.hedgerow.graph.MergeOutcome;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.WriteOutcome;
-import dev.hedgerow.graph.branch.History;
 import dev.hedgerow.graph.merge.MergePlan.TooLarge;
 import dev.hedgerow.graph.migration.MergeSchemas;
 import dev.hedgerow.graph.storage.BranchOverlay;
@@ -168,11 +167,7 @@ public final class Reversion {
             reader = new ChangeSetReader(ours, changeSet, rowMapper);
             BranchOverlay now = BranchOverlay.snapshot(graphContext.id(), branch, tx);
             earlier.checkIsIn(now, request.branch());
-            Set<Ref> changed =
-                    History.first(Merger.KEYS_MAX + 1, more -> earlier.eachChangedSince(now, more));
-            if (changed.size() > Merger.KEYS_MAX) {
-                throw new TooLarge();
-            }
+            Set<Ref> changed = Merger.changedKeys(more -> earlier.eachChangedSince(now, more));
             MergeRequest merge = merge(request);
             var sides =
                     new MergeSides(

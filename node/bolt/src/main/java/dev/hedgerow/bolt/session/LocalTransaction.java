@@ -143,7 +143,8 @@ final class LocalTransaction implements OpenTransaction {
         try {
             return answer(request);
         } catch (HedgerowException e) {
-            throw transaction.reported(e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e);
+            throw transaction.reported(
+                    e.failure() == Failure.DEADLINE_EXCEEDED && isLate() ? timedOut() : e);
         }
     }
 

@@ -1,0 +1,55 @@
+package dev.hedgerow.graph.merge;
+
+import dev.hedgerow.graph.storage.IdempotencyRecord;
+import dev.hedgerow.graph.storage.Ref;
+import dev.hedgerow.store.Tuple;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+
+/**
+ * A set of references that needs the same 32 to 64 bytes for each, however long its keys are. It
+ * keeps 128 bits of their SHA-256 hashes, in a table with linear probing. A cryptographic hash is
+ * needed because a collision would hide a row.
+ */
+final class SeenRefs {
+    private final MessageDigest digest = IdempotencyRecord.newDigest();
+    private long[] table = new long[64];
+    private int size;
+
+    /** Returns whether the reference is new. */
+    boolean add(Ref ref) {
+        ByteBuffer hash =
+                ByteBuffer.wrap(digest.digest(Tuple.of(ref.type(), ref.tuple()).encode()));
+        // zero marks a free slot
+        if (!put(table, hash.getLong() | 1, hash.getLong())) {
+            return false;
+        }
+        if (4 * ++size > table.length) {
+            var larger = new long[2 * table.length];
+            for (int at = 0; at < table.length; at += 2) {
+                if (table[at] != 0) {
+                    var _ = put(larger, table[at], table[at + 1]);
+                }
+            }
+            table = larger;
+        }
+        return true;
+    }
+
+    private static boolean put(long[] into, long high, long low) {
+        int mask = into.length - 2;
+        int at = (int) low & mask;
+        for (; into[at] != 0; at = (at + 2) & mask) {
+            if (into[at] == high && into[at + 1] == low) {
+                return false;
+            }
+        }
+        into[at] = high;
+        into[at + 1] = low;
+        return true;
+    }
+
+    int size() {
+        return size;
+    }
+}
