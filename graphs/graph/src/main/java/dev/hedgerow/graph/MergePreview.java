@@ -1,7 +1,6 @@
 package dev.hedgerow.graph;
 
 import dev.hedgerow.graph.Commit.Difference;
-import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.Schema;
@@ -60,7 +59,7 @@ public record MergePreview(
 
     /** The approximate heap of the listed changes. */
     public long bytes() {
-        return changes.stream().mapToLong(Sizes::inHeap).sum();
+        return changes.stream().mapToLong(Change::heapBytes).sum();
     }
 
     /** Receives all changes of a preview, in any order. */
