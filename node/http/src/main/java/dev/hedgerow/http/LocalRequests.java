@@ -74,6 +74,9 @@ public final class LocalRequests {
      * @throws HedgerowException if it is a problem document
      */
     public byte[] content(Reply reply) {
+        if (reply instanceof Reply.Committed committed) {
+            return content(committed.full());
+        }
         if (reply instanceof Reply.Json own) {
             return json.bytes(own.value());
         }

@@ -80,6 +80,7 @@ final class StreamRetry implements LineSink, EventSink {
 
     private void write(Reply reply) {
         switch (reply) {
+            case Reply.Committed committed -> write(committed.full());
             case Reply.Lines own -> own.writing().write(this);
             case Reply.Events own -> own.telling().tell(this);
             case Reply.Relay relay -> {

@@ -148,7 +148,8 @@ final class SimulatedServer {
                 routes.stream().filter(each -> each.endpoint() == endpoint).findAny().orElseThrow();
         var call = new PlainCall(core.accessTokens().caller(secret, "192.0.2.1"), Optional.of(key));
         Reply reply = route.handler().apply(call, JSON.readValue(request, endpoint.request()));
-        return JSON.valueToTree(((Reply.Json) reply).value());
+        Reply full = reply instanceof Reply.Committed committed ? committed.full() : reply;
+        return JSON.valueToTree(((Reply.Json) full).value());
     }
 
     /** A short request without an upload, for a response in JSON. */
