@@ -48,7 +48,6 @@ public final class GraphVersions {
 
     private final BuildMemory building;
     private final Clock clock;
-    private final long budget;
     private final VersionReader reader;
     private final SearchIndexes search;
     private final VersionVectors vectors;
@@ -96,7 +95,6 @@ public final class GraphVersions {
 
     private GraphVersions(Clock clock, long budget, SearchIndexes search, Optional<Disk> disk) {
         this.clock = clock;
-        this.budget = budget;
         this.search = search;
         this.epochs = new ErasureEpochs(search);
         this.building = new BuildMemory(budget, () -> underLock(this::afterEvictions));

@@ -133,7 +133,7 @@ public final class RowUseCases {
                             .toList();
             attempts = () -> attempt(graph, request(principal, graph, mutation, rows, key));
         }
-        return engine.queries().write(graph, mutation.branch(), WAIT_MAX, attempts);
+        return engine.charged(principal.account(), () -> engine.queries().write(graph, mutation.branch(), WAIT_MAX, attempts));
     }
 
     private static WriteAttempt<WriteOutcome> attempt(Graph graph, WriteRequest request) {
@@ -222,7 +222,7 @@ public final class RowUseCases {
                                 read.accept(rows);
                                 load.progress().at(rows, bytes);
                             };
-                    return work.apply(request(principal, graph, load, progress));
+                    return account.bind(() -> work.apply(request(principal, graph, load, progress)));
                 });
     }
 

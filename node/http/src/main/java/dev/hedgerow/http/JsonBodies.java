@@ -1,5 +1,7 @@
 package dev.hedgerow.http;
 
+import tools.jackson.core.util.ByteArrayBuilder;
+import java.io.IOException;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hedgerow.api.Query;
 import dev.hedgerow.kernel.Failure;
@@ -115,8 +117,51 @@ final class JsonBodies {
         return mapper.writeValueAsBytes(value);
     }
 
+    /** Reserves memory while the text grows, because a small value can have a huge one. */
+    byte[] bytes(Object value, Reservation reservation) {
+        var text = new ByteArrayBuilder();
+        write(
+                new OutputStream() {
+                    private long length;
+
+                    @Override
+                    public void write(int single) {
+                        write(new byte[] {(byte) single}, 0, 1);
+                    }
+
+                    @Override
+                    public void write(byte[] bytes, int from, int count) {
+                        long more = memory(length + count) - memory(length);
+                        if (more > 0) {
+                            reservation.take(more);
+                        }
+                        length += count;
+                        text.write(bytes, from, count);
+                    }
+                },
+                value);
+        return text.toByteArray();
+    }
+
+    /**
+     * The memory for the value of a response and its text. Small responses are not counted, because
+     * the number of calls is limited.
+     */
+    static long memory(long length) {
+        return length > 64 << 10 ? 2 * length : 0;
+    }
+
+    /** Jackson wraps the failures of the stream, and of values that are computed on demand. */
     void write(OutputStream out, Object value) {
-        mapper.writeValue(out, value);
+        try {
+            mapper.writeValue(out, value);
+        } catch (JacksonException e) {
+            switch (e.getCause()) {
+                case IOException disconnected -> throw new ClientDisconnected(disconnected);
+                case HedgerowException failure -> throw failure;
+                case null, default -> throw e;
+            }
+        }
     }
 
     private static HedgerowException refused(String place, String problem, String fix) {

@@ -22,6 +22,10 @@ import java.util.Optional;
 public final class LocalRequests {
     private static final int DEPTH_MAX = 64;
 
+    /** For responses while they are encoded and parsed again. Their trees need several times it. */
+    private final Quota memory =
+            new Quota("tool calls", Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 24);
+
     private final Routes routes;
     private final JsonBodies json = new JsonBodies(DEPTH_MAX);
 
@@ -39,7 +43,24 @@ public final class LocalRequests {
             Endpoint<Q, ?> endpoint, Q request, Map<String, String> headers) {
         RequestFormat.Encoded encoded = new RequestFormat<>(endpoint).encode(request);
         Routes.Match.Found found = find(endpoint, encoded);
-        return json.object(content(found.route().handler().handle(call(found, encoded, headers))));
+        return object(found.route().handler().handle(call(found, encoded, headers)));
+    }
+
+    private Map<String, Object> object(Reply reply) {
+        if (reply instanceof Reply.Committed committed) {
+            try {
+                return object(committed.full());
+            } catch (HedgerowException _) {
+                return object(committed.brief());
+            }
+        }
+        try (var reservation = new Reservation()) {
+            reservation.join(memory, "");
+            return json.object(
+                    reply instanceof Reply.Json own
+                            ? json.bytes(own.value(), reservation)
+                            : content(reply));
+        }
     }
 
     /** The call that {@link #send} would pass to the handler. */
@@ -74,9 +95,6 @@ public final class LocalRequests {
      * @throws HedgerowException if it is a problem document
      */
     public byte[] content(Reply reply) {
-        if (reply instanceof Reply.Committed committed) {
-            return content(committed.full());
-        }
         if (reply instanceof Reply.Json own) {
             return json.bytes(own.value());
         }

@@ -27,9 +27,6 @@ import tools.jackson.core.util.ByteArrayBuilder;
 final class ReplyWriter {
     private static final int BUFFER = 32 << 10;
 
-    /** Smaller responses are not counted, because the number of calls is limited. */
-    private static final int SMALL = 64 << 10;
-
     private static final byte[] BEAT = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
     private final Request request;
@@ -82,9 +79,9 @@ final class ReplyWriter {
      */
     void write(Reply reply, Reservation reservation) throws IOException {
         switch (reply) {
-            case Reply.Json body -> whole(body, body.type(), encoded(body.value(), reservation));
+            case Reply.Json body -> whole(body, body.type(), json.bytes(body.value(), reservation));
             case Reply.Bytes body -> {
-                reservation.take(memory(body.bytes().length));
+                reservation.take(JsonBodies.memory(body.bytes().length));
                 whole(body, body.type(), body.bytes());
             }
             case Reply.Committed committed -> committed(committed, reservation);
@@ -140,7 +137,7 @@ final class ReplyWriter {
 
     private void committed(Reply.Committed reply, Reservation reservation) throws IOException {
         try {
-            reservation.take(reply.heldBytes() > SMALL ? reply.heldBytes() : 0);
+            reservation.take(JsonBodies.memory(reply.heldBytes()) / 2);
             write(reply.full(), reservation);
         } catch (HedgerowException e) {
             if (stage != Stage.NOT_BEGUN) {
@@ -148,37 +145,6 @@ final class ReplyWriter {
             }
             write(reply.brief(), new Reservation());
         }
-    }
-
-    /** The memory for the value of a response and its text. */
-    private static long memory(long length) {
-        return length > SMALL ? 2 * length : 0;
-    }
-
-    /** Reserves memory while the text grows, because a small value can have a huge one. */
-    private byte[] encoded(Object value, Reservation reservation) {
-        var text = new ByteArrayBuilder();
-        var counted =
-                new OutputStream() {
-                    private long length;
-
-                    @Override
-                    public void write(int single) {
-                        write(new byte[] {(byte) single}, 0, 1);
-                    }
-
-                    @Override
-                    public void write(byte[] bytes, int from, int count) {
-                        long more = memory(length + count) - memory(length);
-                        if (more > 0) {
-                            reservation.take(more);
-                        }
-                        length += count;
-                        text.write(bytes, from, count);
-                    }
-                };
-        write(counted, value);
-        return text.toByteArray();
     }
 
     private void whole(Reply reply, String type, byte[] bytes) throws IOException {
@@ -272,20 +238,7 @@ final class ReplyWriter {
     }
 
     private void value(Object value) {
-        write(out, value);
-    }
-
-    /** Jackson wraps the failures of the stream, and of values that are computed on demand. */
-    private void write(OutputStream into, Object value) {
-        try {
-            json.write(into, value);
-        } catch (JacksonException e) {
-            switch (e.getCause()) {
-                case IOException disconnected -> throw new ClientDisconnected(disconnected);
-                case HedgerowException failure -> throw failure;
-                case null, default -> throw e;
-            }
-        }
+        json.write(out, value);
     }
 
     private final class Lines implements LineSink {

@@ -1,5 +1,6 @@
 package dev.hedgerow.acceptance;
 
+import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.api.Query;
@@ -50,6 +51,7 @@ final class DataShapesTest {
                     "MATCH (d:Doc) RETURN d",
                     "MATCH (d:Doc) WITH collect(d) AS docs RETURN size(docs), docs[0]",
                     "MATCH (d:Doc) WITH properties(d) AS p RETURN count(DISTINCT p)",
+                    "MATCH (d:Doc) WITH collect(d) AS docs RETURN size(keys(apoc.map.groupBy(docs, 'text')))",
                     "MATCH (d:Doc) RETURN d.k ORDER BY d.text DESC LIMIT 3",
                     "MATCH (d:Doc) WHERE d.text > 1 OR d.text = 'none' RETURN count(d)",
                     "MATCH (d:Doc) UNWIND [d.text, properties(d)] AS value RETURN count(value)",
@@ -62,8 +64,16 @@ final class DataShapesTest {
     @TempDir private Path folder;
     private PackagedNode node;
     private HedgerowClient client;
-    private DataShape shape;
+    private DataShape shape = DataShape.LONG_TEXTS;
     private boolean isTyped;
+
+    @BeforeEach
+    void start() throws IOException {
+        Files.createDirectory(folder.resolve("archive"));
+        node = AcceptanceFixture.node(folder, "--archive-location", file("archive"));
+        node.set("HEDGEROW_HEAP", HEAP);
+        client = node.startReady(TIMEOUT);
+    }
 
     @AfterEach
     void stop() {
@@ -102,9 +112,6 @@ final class DataShapesTest {
 
     private void typedAndOpen(DataShape next) throws IOException {
         shape = next;
-        Files.createDirectory(folder.resolve("archive"));
-        node = AcceptanceFixture.node(folder, "--archive-location", file("archive"));
-        node.set("HEDGEROW_HEAP", HEAP);
         restart();
         Files.writeString(folder.resolve("schema.pg"), shape.schema());
         for (boolean typed : List.of(true, false)) {
@@ -152,6 +159,7 @@ final class DataShapesTest {
             step(cypher, true, () -> graph().query(request(cypher).at("editor").build()));
         }
         step("review", true, () -> review("editor"));
+        step("feed", false, () -> graph().feed("main", Optional.empty(), Optional.empty()));
         command("export", name(), "--to", file(name() + ".jsonl"));
         command("export", name(), "--format", "parquet", "--to", file(name() + "-parquet"));
         command("backup", "create", "--graph", name());

@@ -1,5 +1,6 @@
 package dev.hedgerow.cypher.apoc;
 
+import dev.hedgerow.kernel.HeapSize;
 import static dev.hedgerow.cypher.apoc.ApocListFunctions.elements;
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.map;
@@ -307,11 +308,15 @@ final class ApocMapFunctions {
     private static Map<String, ListValue> groups(
             @Nullable Object[] arguments, CallContext context) {
         var groups = new LinkedHashMap<String, ListValue>();
-        context.budget().admit(128L * elements(arguments[0]).size());
+        long bytes = 128L * elements(arguments[0]).size();
+        context.budget().admit(bytes);
         for (Object each : elements(arguments[0])) {
             Object value = Properties.get(each, text(NAME, arguments[1]));
             if (value != null) {
-                groups.computeIfAbsent(key(value), _ -> new ListValue())
+                String key = key(value);
+                bytes += groups.containsKey(key) ? 0 : HeapSize.of(key);
+                context.budget().admit(bytes);
+                groups.computeIfAbsent(key, _ -> new ListValue())
                         .append(each, context.budget());
             }
         }

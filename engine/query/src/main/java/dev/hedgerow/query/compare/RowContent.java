@@ -1,5 +1,7 @@
 package dev.hedgerow.query.compare;
 
+import java.util.Objects;
+import java.util.function.Supplier;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
@@ -19,8 +21,29 @@ import org.jspecify.annotations.Nullable;
  * @param values with all properties; the same object if there are no nodes and relationships
  */
 record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values) {
-    /** A node or relationship. */
-    private record Entity(String id, Map<String, Object> properties) {}
+    /**
+     * A node or relationship. Its properties are read again for each comparison, because those of
+     * all rows need not fit into memory.
+     */
+    private record Entity(String id, Supplier<Map<String, Object>> content, int hash) {
+        static Entity of(String id, Supplier<Map<String, Object>> stored, boolean whole) {
+            Supplier<Map<String, Object>> content = whole ? () -> properties(stored.get()) : Map::of;
+            return new Entity(id, content, Objects.hash(id, content.get()));
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Entity entity
+                    && hash == entity.hash
+                    && id.equals(entity.id)
+                    && content.get().equals(entity.content.get());
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
 
     static RowContent of(List<@Nullable Object> row) {
         if (row.stream().allMatch(RowContent::isPlain)) {
@@ -47,9 +70,9 @@ record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values
     private static @Nullable Object value(@Nullable Object value, boolean whole) {
         return switch (value) {
             case NodeValue node ->
-                    new Entity(node.id(), whole ? properties(node.properties()) : Map.of());
+                    Entity.of(node.id(), node::properties, whole);
             case RelationshipValue edge ->
-                    new Entity(edge.id(), whole ? properties(edge.properties()) : Map.of());
+                    Entity.of(edge.id(), edge::properties, whole);
             case PathValue path ->
                     List.of(list(path.nodes(), whole), list(path.relationships(), whole));
             case List<?> list -> list(list, whole);

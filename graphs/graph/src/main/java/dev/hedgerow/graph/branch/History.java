@@ -44,6 +44,9 @@ public final class History {
     /** The number of changed keys that are compared at a time. */
     public static final int KEYS_MAX = 250_000;
 
+    /** The feed lists the rows of a commit up to this size: about 25 MB with the default heap. */
+    private static final long LISTED_BYTES = Runtime.getRuntime().maxMemory() / 40;
+
     private final GraphContext graphContext;
 
     public History(GraphContext graphContext) {
@@ -118,18 +121,13 @@ public final class History {
         try (var open = BranchSnapshot.open(graphContext, new ViewAddress.Head(branch))) {
             var page = new ArrayList<Commit.Changes>();
             int changes = 0;
-            var bytes = new long[1];
+            long bytes = 0;
             for (Found found : since(open, after, limit)) {
-                Commit.Changes commit =
-                        changes(
-                                found,
-                                entry -> {
-                                    Sizes.charge(entry.value().length);
-                                    bytes[0] += entry.value().length;
-                                });
+                Commit.Changes commit = changes(found);
                 page.add(commit);
                 changes += commit.changes().size();
-                if (changes >= FEED_CHANGES || bytes[0] >= FEED_BYTES) {
+                bytes += commit.changes().stream().mapToLong(Sizes::of).sum();
+                if (changes >= FEED_CHANGES || bytes >= Math.min(FEED_BYTES, LISTED_BYTES / 2)) {
                     break;
                 }
             }
@@ -157,10 +155,7 @@ public final class History {
         return found;
     }
 
-    /**
-     * @param read receives the rows of the changes
-     */
-    private Commit.Changes changes(Found found, Consumer<Entry> read) {
+    private Commit.Changes changes(Found found) {
         Commit commit = CommitCodec.decode(found.branch(), found.entry());
         if (commit.counts().total() > Commit.Changes.LISTED_MAX) {
             return new Commit.Changes(commit, List.of(), false);
@@ -171,6 +166,7 @@ public final class History {
         try (var then = graphContext.snapshot(commit.id())) {
             var rowMapper = graphContext.rows(commit.schemaVersion());
             BranchKeys space = found.layer().space();
+            long bytes = 0;
             for (ChangedKey change : changed) {
                 boolean deleted = change.kind() == Change.Kind.DELETED;
                 changes.add(
@@ -182,7 +178,7 @@ public final class History {
                                             Optional.empty(),
                                             deleted
                                                     ? Optional.empty()
-                                                    : reported(then.get(space.node(ref)), read)
+                                                    : then.get(space.node(ref))
                                                             .map(entry ->
                                                                     rowMapper.node(ref, entry)));
                             case EdgeRef ref ->
@@ -192,18 +188,21 @@ public final class History {
                                             Optional.empty(),
                                             deleted
                                                     ? Optional.empty()
-                                                    : reported(then.get(space.edge(ref)), read)
+                                                    : then.get(space.edge(ref))
                                                             .map(entry ->
                                                                     rowMapper.edge(ref, entry)));
                         });
+                long size = Sizes.of(changes.getLast());
+                if (bytes + size > LISTED_BYTES) {
+                    // an error would stop every reader of the feed at this commit
+                    Sizes.refund(bytes);
+                    return new Commit.Changes(commit, List.of(), false);
+                }
+                Sizes.charge(size);
+                bytes += size;
             }
         }
         return new Commit.Changes(commit, changes, true);
-    }
-
-    private static Optional<Entry> reported(Optional<Entry> row, Consumer<Entry> read) {
-        row.ifPresent(read);
-        return row;
     }
 
     /** Fails with LIMIT_EXCEEDED if there are too many keys for one comparison. */

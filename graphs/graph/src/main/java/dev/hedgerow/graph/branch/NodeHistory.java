@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.branch;
 
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.NodeChange;
@@ -215,6 +216,12 @@ public final class NodeHistory {
                                             node.properties().get(name)));
         }
 
+        /** A page can have hundreds of versions of a large node. */
+        private static Node charged(Node node) {
+            Sizes.charge(Sizes.of(node.values()));
+            return node;
+        }
+
         private State read(CommitTimestamp at) {
             try (var open = timeline.at(at)) {
                 var rows = graphContext.rows(open.branch().schemaVersion());
@@ -225,7 +232,7 @@ public final class NodeHistory {
                 var ref = new KeyParser(rows).ref(then.get());
                 return open.layers()
                         .get(space -> space.node(ref))
-                        .map(entry -> rows.node(ref, entry))
+                        .map(entry -> charged(rows.node(ref, entry)))
                         .<State>map(node ->
                                 new State.Present(
                                         node,

@@ -67,7 +67,7 @@ public final class Finder {
                             .allMatch(value ->
                                     Objects.equals(row.get(value.getKey()), value.getValue()));
             if (matches) {
-                Sizes.charge(entry.value().length);
+                Sizes.charge(Sizes.of(row));
                 found.add(new Found(ref, entry));
             }
         }

@@ -66,6 +66,9 @@ public final class Loader {
 
     private static final int PROGRESS_ROWS = 1_000;
 
+    /** The caller reserves memory as the progress grows, and a few rows can be large. */
+    private static final int PROGRESS_BYTES = 256 << 10;
+
     private final GraphContext graphContext;
     private final Committer committer;
 
@@ -218,6 +221,7 @@ public final class Loader {
         private final List<Row> kept = new ArrayList<>();
         private OptionalLong epoch = OptionalLong.empty();
         private long count;
+        private long reported;
         private boolean large;
 
         Input(
@@ -259,7 +263,7 @@ public final class Loader {
             if (!large && count < KEPT_ROWS) {
                 kept.add(row);
             }
-            if (++count % PROGRESS_ROWS == 0) {
+            if (++count % PROGRESS_ROWS == 0 || bytesRead() - reported > PROGRESS_BYTES) {
                 progress();
             }
             sortIfLarge();
@@ -273,13 +277,22 @@ public final class Loader {
         private void sortIfLarge() {
             large = large || typing.bytes() > graphContext.loads().transactionBytes();
             if (large) {
+                kept.clear();
                 typing.take(this::sort);
             }
         }
 
         void progress() {
-            request.progress()
-                    .at(count, request.sources().stream().mapToLong(RowSource::bytesRead).sum());
+            reported = bytesRead();
+            request.progress().at(count, reported);
+        }
+
+        private long bytesRead() {
+            long bytes = 0;
+            for (RowSource source : request.sources()) {
+                bytes += source.bytesRead();
+            }
+            return bytes;
         }
 
         private void sort(TypedRow row) {

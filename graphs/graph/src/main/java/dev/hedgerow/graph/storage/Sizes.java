@@ -1,5 +1,6 @@
 package dev.hedgerow.graph.storage;
 
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
@@ -13,9 +14,11 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates the stored size of values. */
+/** Estimates the size of rows. Long texts and lists count as they are in the heap, because that can be many times their stored size. */
 public final class Sizes {
     private static final int SMALL = 10;
+    private static final int LONG = 256;
+    private static final int FEW = 16;
     private static final int COPIES = 2;
 
     private Sizes() {}
@@ -63,15 +66,15 @@ public final class Sizes {
 
     private static long of(@Nullable Object value) {
         return switch (value) {
-            case String text -> text.length() + 2L;
+            case String text -> text.length() > LONG ? HeapSize.of(text) : text.length() + 2L;
             case byte[] raw -> raw.length + 2L;
             case Tuple nested -> of(nested);
-            case Json json -> json.text().length() + 2L;
+            case Json json -> of(json.text());
             case Blob blob -> blob.bytes().length + 2L;
             case Vector vector -> 4L * vector.components().length;
             case FloatList floats -> floats.bytes();
             case Map<?, ?> properties -> of(properties.keySet()) + of(properties.values());
-            case Collection<?> list -> of(list);
+            case Collection<?> list -> list.size() > FEW ? HeapSize.of(list) : of(list);
             case null, default -> SMALL;
         };
     }

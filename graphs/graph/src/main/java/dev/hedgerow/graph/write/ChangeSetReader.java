@@ -1,5 +1,7 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.graph.storage.Sizes;
+import java.util.function.LongConsumer;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -26,21 +28,30 @@ import java.util.Set;
 public final class ChangeSetReader {
     private static final int EDGE_PAGE = 256;
 
+    /** The objects of an edge in a change set. */
+    private static final int EDGE_BYTES = 500;
+
     private final BranchOverlay branchOverlay;
     private final ChangeSet changeSet;
     private final RowMapper rowMapper;
     private final Premises premises;
+    private final LongConsumer memory;
     private final Map<NodeRef, Boolean> present = new HashMap<>();
 
     public ChangeSetReader(BranchOverlay branchOverlay, ChangeSet changeSet, RowMapper rowMapper) {
-        this(branchOverlay, changeSet, rowMapper, Premises.NONE);
+        this(branchOverlay, changeSet, rowMapper, Premises.NONE, _ -> {});
     }
 
+    /**
+     * @param memory is told the bytes of what is read, which a short request does not bound
+     */
     ChangeSetReader(
             BranchOverlay branchOverlay,
             ChangeSet changeSet,
             RowMapper rowMapper,
-            Premises premises) {
+            Premises premises,
+            LongConsumer memory) {
+        this.memory = memory;
         this.premises = premises;
         this.branchOverlay = branchOverlay;
         this.changeSet = changeSet;
@@ -54,13 +65,12 @@ public final class ChangeSetReader {
             return known;
         }
         Optional<Entry> stored = stored(ref);
-        return stored.isEmpty()
-                ? changeSet.stage(ref, place, null, CommitTimestamp.ZERO)
-                : changeSet.stage(
-                        ref,
-                        place,
-                        rowMapper.values(ref, stored.get().value()),
-                        TypeRowCodec.version(stored.get()));
+        if (stored.isEmpty()) {
+            return changeSet.stage(ref, place, null, CommitTimestamp.ZERO);
+        }
+        Map<Integer, Object> values = rowMapper.values(ref, stored.get().value());
+        memory.accept(Sizes.of(values));
+        return changeSet.stage(ref, place, values, TypeRowCodec.version(stored.get()));
     }
 
     /**
@@ -163,16 +173,21 @@ public final class ChangeSetReader {
             if (type.from().number() == node.type()) {
                 for (Entry entry :
                         branchOverlay.scan(s -> s.outgoing(type.number(), node.key()), EDGE_PAGE)) {
-                    edges.add(GraphKeys.edge(entry.key()));
+                    edges.add(counted(GraphKeys.edge(entry.key())));
                 }
             }
             if (type.to().number() == node.type()) {
                 for (Entry entry :
                         branchOverlay.scan(s -> s.incoming(type.number(), node.key()), EDGE_PAGE)) {
-                    edges.add(GraphKeys.incoming(entry.key()));
+                    edges.add(counted(GraphKeys.incoming(entry.key())));
                 }
             }
         }
         return edges;
+    }
+
+    private EdgeRef counted(EdgeRef edge) {
+        memory.accept(EDGE_BYTES + Sizes.of(edge.tuple()));
+        return edge;
     }
 }

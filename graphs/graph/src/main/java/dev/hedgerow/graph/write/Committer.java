@@ -1,5 +1,7 @@
 package dev.hedgerow.graph.write;
 
+import dev.hedgerow.kernel.ResourceAccount;
+import java.util.function.LongConsumer;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
@@ -158,7 +160,9 @@ public final class Committer {
                         overtaken.set(new BranchKeys(graphContext.id(), branch.number()));
                     }
                     endPause(tx, branch, pause);
-                    return attempt(tx, branch, request, typed);
+                    try (var memory = new ReadMemory()) {
+ return attempt(tx, branch, request, typed, memory);
+}
                 };
         var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
         try {
@@ -180,8 +184,35 @@ public final class Committer {
         }
     }
 
+    /** The stored rows that one attempt holds, as working memory of the current request. */
+    private static final class ReadMemory implements LongConsumer, AutoCloseable {
+        /** Most commits read less, and need no reservation. */
+        private static final int STEP = 256 << 10;
+
+        private final ResourceAccount account = ResourceAccount.current();
+        private long reserved;
+        private long unreserved;
+
+        @Override
+        public void accept(long bytes) {
+            unreserved += bytes;
+            if (unreserved > STEP) {
+                account.reserve(unreserved);
+                reserved += unreserved;
+                unreserved = 0;
+            }
+        }
+
+        @Override
+        public void close() {
+            if (reserved > 0) {
+                account.release(reserved);
+            }
+        }
+    }
+
     private Result attempt(
-            Transaction tx, BranchRecord branch, CommitRequest request, TypedRows typed) {
+            Transaction tx, BranchRecord branch, CommitRequest request, TypedRows typed, LongConsumer memory) {
         if (branch.schemaVersion() != typed.rows().schema().version()) {
             throw new SchemaChanged(branch.schemaVersion());
         }
@@ -193,7 +224,7 @@ public final class Committer {
         RowMapper rowMapper = graphContext.rows(branch);
         Premises premises = checkReads(tx, branch, request, typed);
         var changeSet = new ChangeSet(rowMapper.schema());
-        var reader = new ChangeSetReader(branchOverlay, changeSet, rowMapper, premises);
+        var reader = new ChangeSetReader(branchOverlay, changeSet, rowMapper, premises, memory);
         Violations violations = typed.violations().fresh();
         var rowApplier = new RowApplier(changeSet, reader, rowMapper, violations);
         typed.list().forEach(rowApplier::apply);
