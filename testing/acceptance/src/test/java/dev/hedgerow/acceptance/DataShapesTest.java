@@ -57,7 +57,8 @@ final class DataShapesTest {
                     "MATCH (d:Doc) UNWIND [d.text, properties(d)] AS value RETURN count(value)",
                     "MATCH (d:Doc {k: 0})-[r]->(o) RETURN o.k, collect(r) LIMIT 5",
                     "MATCH (d:Doc {k: 0}) SET d.k = 0 WITH d UNWIND range(1, 3000) AS i RETURN d",
-                    "MATCH (d:Doc) WHERE d.k % 2 = 1 SET d.text = d.text + ' more'");
+                    "MATCH (d:Doc) WHERE d.k % 2 = 1 SET d.text = d.text + ' more'",
+                    "MATCH (d:Doc) WHERE d.k > 9 SET d.text = 'short'");
 
     private final long seed = Seeds.next();
     private final List<String> faults = new ArrayList<>();

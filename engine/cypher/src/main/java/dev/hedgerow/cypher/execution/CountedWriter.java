@@ -55,6 +55,7 @@ public final class CountedWriter implements GraphWriter {
     /** What the buffered changes will need in the compact form. */
     private long compactBytes;
 
+    private long replacedBytes;
     private long changes;
     private long nodesCreated;
     private long relationshipsCreated;
@@ -89,6 +90,15 @@ public final class CountedWriter implements GraphWriter {
     public void countProperties(int count, Collection<Object> assigned) {
         propertiesSet += count;
         compactBytes += bytes(assigned);
+    }
+
+    /** Counts the old values that an assignment replaces, which stay until the next compaction. */
+    public void countReplaced(Collection<Object> values) {
+        long bytes = bytes(values);
+        if (bytes > ENTITY) {
+            replacedBytes += bytes;
+            reserve(bytes);
+        }
     }
 
     /** Whether this run has deleted the node. */
@@ -190,7 +200,8 @@ public final class CountedWriter implements GraphWriter {
                     Stream.concat(nodes.values().stream(), relationships.values().stream())
                             .mapToLong(Long::longValue)
                             .sum();
-            long freed = Math.max(0, buffered - compactBytes);
+            long freed = Math.max(0, buffered + replacedBytes - compactBytes);
+            replacedBytes = 0;
             reserve(-freed);
             saved += freed;
             compactBytes = 0;

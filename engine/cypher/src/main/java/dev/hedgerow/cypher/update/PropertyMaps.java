@@ -49,6 +49,12 @@ public final class PropertyMaps {
             Map<String, ? extends @Nullable Object> assigned,
             boolean replace) {
         Map<String, Object> properties = copy(execution.graph(), entity);
+        execution
+                .writer()
+                .countReplaced(
+                        replace
+                                ? properties.values()
+                                : assigned.keySet().stream().map(properties::get).filter(Objects::nonNull).toList());
         int count = properties.size();
         if (replace) {
             properties.keySet().retainAll(assigned.keySet());

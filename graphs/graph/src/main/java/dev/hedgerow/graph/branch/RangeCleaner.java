@@ -1,5 +1,8 @@
 package dev.hedgerow.graph.branch;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
@@ -21,8 +24,13 @@ public final class RangeCleaner {
     }
 
     private static int batch(Transaction tx, KeyRange range) {
-        List<Entry> entries = tx.snapshot().scan(range, BATCH, Direction.ASCENDING);
-        entries.forEach(entry -> tx.delete(entry.key()));
-        return entries.size();
+        // only the keys are kept, because the values can be large
+        var keys = new ArrayList<Key>();
+        Iterator<Entry> entries = tx.snapshot().stream(range).iterator();
+        while (keys.size() < BATCH && entries.hasNext()) {
+            keys.add(entries.next().key());
+        }
+        keys.forEach(tx::delete);
+        return keys.size();
     }
 }

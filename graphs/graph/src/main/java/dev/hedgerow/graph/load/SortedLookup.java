@@ -18,6 +18,7 @@ import java.util.function.Function;
  */
 public final class SortedLookup {
     private static final int PAGE_MIN = 4;
+    private static final int PAGE_BYTES = 1 << 20;
 
     private final BranchOverlay branchOverlay;
     private final Function<BranchKeys, Key> prefix;
@@ -76,13 +77,15 @@ public final class SortedLookup {
                 branchOverlay.scan(
                         space -> KeyRange.below(prefix.apply(space)).startingAt(key.apply(space)),
                         size + 1);
+        long bytes = 0;
         for (Entry entry : scan) {
             entries.add(entry);
-            if (entries.size() == size) {
+            bytes += entry.value().length;
+            if (entries.size() == size || bytes > PAGE_BYTES) {
                 break;
             }
         }
-        complete = entries.size() < size;
+        complete = entries.size() < size && bytes <= PAGE_BYTES;
         page = entries;
     }
 }
