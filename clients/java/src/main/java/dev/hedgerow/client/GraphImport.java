@@ -14,6 +14,8 @@ import dev.hedgerow.client.http.Transport;
 import java.io.FileNotFoundException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -45,15 +47,21 @@ public final class GraphImport implements AutoCloseable {
                         Import.ImportFile.class);
     }
 
-    /** Reads the files, and writes nothing. */
-    public Proposal propose(Consumer<Operation.Progress> progress) {
+    /**
+     * Reads the files, and writes nothing.
+     *
+     * @param separators of the fields of edge lists, by the names of the files that need one
+     */
+    public Proposal propose(Map<String, String> separators, Consumer<Operation.Progress> progress) {
+        var files = new HashMap<String, Import.FileChoice>();
+        separators.forEach((name, each) -> files.put(name, Import.FileChoice.separatedBy(each)));
         var request =
                 new ProposeImportRequest(
                         id,
                         Optional.empty(),
                         new Import.ImportChoices(
                                 Optional.empty(),
-                                Optional.empty(),
+                                Optional.of(files),
                                 Optional.empty(),
                                 Optional.empty()));
         return LongRunningCall.await(

@@ -70,7 +70,21 @@ public final class Import {
             Optional<String> separator,
             Optional<Boolean> header,
             Optional<Boolean> dayFirst,
-            Optional<Boolean> skipBadRows) {}
+            Optional<Boolean> skipBadRows) {
+        /** The choice of a separator, and of nothing else. */
+        public static FileChoice separatedBy(String separator) {
+            return new FileChoice(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(separator),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
 
     /**
      * Decisions about a column.

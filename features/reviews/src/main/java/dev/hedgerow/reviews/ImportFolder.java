@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.ImportOptions;
@@ -49,6 +50,9 @@ final class ImportFolder implements AutoCloseable {
 
     /** For each file that came in an archive, the name of that. */
     private final Map<String, String> archives = new HashMap<>();
+
+    /** The bytes of each file or archive as it arrived. */
+    private final Map<String, Long> received = new HashMap<>();
 
     private Optional<Converted> proposal = Optional.empty();
     private Optional<ImportLoad.Loaded> loaded = Optional.empty();
@@ -138,6 +142,7 @@ final class ImportFolder implements AutoCloseable {
                 } else {
                     files.put(name, bytes);
                 }
+                received.put(name, bytes);
                 return bytes;
             } catch (IOException e) {
                 DurableFiles.delete(file);
@@ -159,6 +164,7 @@ final class ImportFolder implements AutoCloseable {
 
     /** Removes a file, or those of an archive. */
     private void remove(String name) {
+        received.remove(name);
         for (String each : List.copyOf(files.keySet())) {
             if (each.equals(name) || name.equals(archives.get(each))) {
                 files.remove(each);
@@ -270,7 +276,7 @@ final class ImportFolder implements AutoCloseable {
         });
     }
 
-    private List<Path> paths() {
+    List<Path> paths() {
         return files.keySet().stream().map(path.resolve("files")::resolve).toList();
     }
 
@@ -282,12 +288,18 @@ final class ImportFolder implements AutoCloseable {
             Path rows = path.resolve("rows");
             DurableFiles.delete(rows);
             proposal = Optional.empty();
+            long bytes = received.values().stream().mapToLong(Long::longValue).sum();
             try {
-                return conversion.apply(Files.createDirectories(rows));
+                Files.createDirectories(rows);
+                return ConvertedBytes.forUpload(bytes).bind(() -> conversion.apply(rows));
             } catch (IOException e) {
                 throw HedgerowException.ofFile(e, "The rows of the import cannot be written");
             } catch (HedgerowException e) {
                 throw named(e);
+            } finally {
+                if (proposal.isEmpty()) {
+                    DurableFiles.delete(rows);
+                }
             }
         });
     }
@@ -300,6 +312,7 @@ final class ImportFolder implements AutoCloseable {
                 proposal = Optional.empty();
                 files.clear();
                 archives.clear();
+                received.clear();
                 DurableFiles.delete(path);
             }
             return loaded.orElseThrow();

@@ -156,9 +156,28 @@ final class ImportRoutes {
                 body.files().orElse(Map.of()).values().stream()
                         .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
         return folder.format()
-                .filter(format -> !(isCsv && format.canBeTable()))
+                .filter(format -> !(isCsv && format.canBeTable()) || isSeparated(format, body, folder))
                 .map(format -> proposedGraph(principal, format, body, folder, progress))
                 .orElseGet(() -> proposedTables(principal, body, folder, progress));
+    }
+
+    /** Whether the files are edge lists, and the choices name only their separators. */
+    private static boolean isSeparated(GraphFormat format, ImportChoices body, ImportFolder folder) {
+        return format.takesSeparator(folder.use(folder::paths))
+                && body.files().orElse(Map.of()).values().stream()
+                        .allMatch(each ->
+                                each.separator()
+                                        .map(FileChoice::separatedBy)
+                                        .equals(Optional.of(each)));
+    }
+
+    private static Optional<Character> separator(Path file, ImportChoices body, ImportFolder folder) {
+        Map<String, FileChoice> choices = body.files().orElse(Map.of());
+        String name = String.valueOf(file.getFileName());
+        return dialect(
+                        Optional.ofNullable(choices.get(name))
+                                .or(() -> folder.archiveOf(name).map(choices::get)))
+                .separator();
     }
 
     private ImportProposal proposedGraph(
@@ -168,7 +187,7 @@ final class ImportRoutes {
             ImportFolder folder,
             InputFile.Progress progress) {
         if (body.graph().isPresent()
-                || !body.files().orElse(Map.of()).isEmpty()
+                || !(body.files().orElse(Map.of()).isEmpty() || isSeparated(format, body, folder))
                 || body.repeated().equals(Optional.of(Import.RepeatedKey.FIRST))
                 || body.missing().equals(Optional.of(Import.MissingNode.SKIP))) {
             throw Call.invalid(
@@ -185,7 +204,7 @@ final class ImportRoutes {
                                         rows,
                                         progress,
                                         folder::isCancelled)
-                                : format.read(files, rows, progress));
+                                : format.read(files, file -> separator(file, body, folder), rows, progress));
         if (read.nodes() == 0 && Schemas.print(read.schema()).equals(Schemas.OPEN)) {
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,

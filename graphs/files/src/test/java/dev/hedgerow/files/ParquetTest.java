@@ -89,6 +89,15 @@ class ParquetTest {
     }
 
     @Test
+    void pageThatExceedsTheMemoryIsNamedWithWhatHelps() throws IOException {
+        byte[] content = bytes("long-text.parquet");
+
+        assertThatThrownBy(() -> rows(content, ResourceAccount.upTo(1 << 20)))
+                .hasMessageContainingAll(
+                        "a.parquet", "column 'body' needs 2 MiB", "row_group_size", "HEDGEROW_HEAP");
+    }
+
+    @Test
     void wrongChecksumIsNamed() throws IOException {
         byte[] content = bytes("checksum.parquet");
         content[new String(content, StandardCharsets.ISO_8859_1).indexOf("Ann")] = 'B';

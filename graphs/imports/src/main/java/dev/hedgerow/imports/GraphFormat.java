@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,6 +115,20 @@ public enum GraphFormat {
     }
 
     /**
+     * Whether a separator alone leaves the files in this format, because their names say that they
+     * are edge lists.
+     */
+    public boolean takesSeparator(List<Path> files) {
+        return this == EDGE_LIST
+                && files.stream().map(FileFormat::name).allMatch(this::hasExtension);
+    }
+
+    private boolean hasExtension(String name) {
+        return Stream.of(extensions.split(" ", -1))
+                .anyMatch(each -> !each.isEmpty() && name.endsWith("." + each));
+    }
+
+    /**
      * The format of the files of one import; empty if they are tables.
      *
      * @throws HedgerowException ROWS_INVALID if they have several
@@ -166,7 +181,6 @@ public enum GraphFormat {
                         && !begin.startsWith("#")
                         && !begin.startsWith("%")
                         && !begin.matches("(?s)[0-9]+ .*");
-        String extension = name.substring(name.lastIndexOf('.') + 1);
         return Stream.of(values())
                 .filter(each ->
                         each.head.matcher(begin).lookingAt() && !(isTable && each == EDGE_LIST))
@@ -186,10 +200,7 @@ public enum GraphFormat {
                 .or(() ->
                         Stream.of(values())
                                 .filter(each ->
-                                        name.contains(".")
-                                                && !extension.isEmpty()
-                                                && List.of(each.extensions.split(" ", -1))
-                                                        .contains(extension)
+                                        each.hasExtension(name)
                                                 && !begin.startsWith("version https://git-lfs"))
                                 .findFirst());
     }
@@ -197,15 +208,20 @@ public enum GraphFormat {
     /**
      * Converts the files, within the memory of the current account.
      *
+     * @param separators gives that of a file, if the format {@link #takesSeparator}
      * @param folder for the rows and temporary files
      * @throws HedgerowException ROWS_INVALID with the file and line of the first problem;
      *     LIMIT_EXCEEDED
      */
-    public GraphRows read(List<Path> files, Path folder, InputFile.Progress progress) {
+    public GraphRows read(
+            List<Path> files,
+            Function<Path, Optional<Character>> separators,
+            Path folder,
+            InputFile.Progress progress) {
         try (var sink = new GraphSink(folder)) {
             Objects.requireNonNull(reader, "a script must be run")
                     .accept(
-                            files.stream().map(file -> new GraphFile(file, progress)).toList(),
+                            files.stream().map(file -> new GraphFile(file, separators.apply(file), progress)).toList(),
                             sink);
             return sink.finish(title, progress);
         } catch (IOException e) {
@@ -225,7 +241,7 @@ public enum GraphFormat {
             InputFile.Progress progress,
             Consumer<String> runner,
             Consumer<String> notes) {
-        var file = new GraphFile(path, InputFile.Progress.NONE);
+        var file = new GraphFile(path, Optional.empty(), InputFile.Progress.NONE);
         file.text(input -> {
             var script = new CypherScript(input);
             long begun = 0;

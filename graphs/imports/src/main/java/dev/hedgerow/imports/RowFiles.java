@@ -37,6 +37,7 @@ final class RowFiles implements AutoCloseable {
 
     /** Writes a row at its line of a file. */
     void write(String name, Row row) {
+        ConvertedBytes.check();
         Target target = open.computeIfAbsent(name, this::create);
         for (target.line++; target.line < row.place().line(); target.line++) {
             target.writer.writeBlank();
@@ -50,7 +51,7 @@ final class RowFiles implements AutoCloseable {
             String plain = Compression.plainName(name);
             Path file = Files.createDirectories(folder.resolve("" + files.size())).resolve(plain);
             files.add(file);
-            var stream = new BufferedOutputStream(Files.newOutputStream(file), 1 << 16);
+            var stream = new BufferedOutputStream(ConvertedBytes.create(file), 1 << 16);
             return new Target(new RowWriter(stream, name));
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "Cannot write converted rows in " + folder);

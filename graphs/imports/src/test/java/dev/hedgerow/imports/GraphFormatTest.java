@@ -24,8 +24,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -91,7 +93,7 @@ final class GraphFormatTest {
 
     private GraphRows read(GraphFormat format, List<Path> files) {
         return ResourceAccount.upTo(8 << 20)
-                .bind(() -> format.read(files, folder, InputFile.Progress.NONE));
+                .bind(() -> format.read(files, _ -> Optional.empty(), folder, InputFile.Progress.NONE));
     }
 
     /** A line for each node, and one for each relationship with its ends. */
@@ -174,6 +176,9 @@ final class GraphFormatTest {
                     a.gml  ~ graph [ node [ id 1 ]\\n                                 ~ a.gml:1: the file ends inside
                     a.json ~ {"nodes": [{"id": 1}],\\n"links": [{"source": 1,         ~ a.json:2:
                     a.txt  ~ 1 2\\n2 3\\n3                                            ~ a.txt:3: expected 2 fields, got 1
+                    a.edges ~ New York Los Angeles                                    ~ a.edges:1: the third field, 'Los', is no weight
+                    a.edges ~ Bonn Ulm\\nBonn New York                                 ~ a.edges:2: expected 2 fields, got 3. If names have spaces
+                    a.edges ~ Bonn\tUlm\\nNew York                                     ~ a.edges:2: expected 2 fields, got 1
                     a.nt   ~ <a:a> <a:b> <a:c> .\\n<a:a> <a:b> "cut                   ~ a.nt:2: the line is no triple
                     a.json ~ {"nodes": [{"id": 1}], "adjacency": [[{"id": 1}]]}       ~ without 'links' or 'edges'
                     a.gexf ~ <gexf><graph><node id="1"><nodes/></node></graph></gexf> ~ a.gexf:1: the GEXF cannot be read: nested
@@ -210,6 +215,46 @@ final class GraphFormatTest {
         assertThatThrownBy(() -> read(format, files))
                 .isInstanceOf(HedgerowException.class)
                 .hasMessageContaining("a.gz");
+    }
+
+    @Test
+    void separatorOfEdgeListIsHonoured() throws IOException {
+        List<Path> files = write(Map.of("a.edges", "New York;Ulm, Donau;{'km': 1}\n"), false);
+        assertThat(GraphFormat.EDGE_LIST.takesSeparator(files)).isTrue();
+        assertThat(
+                        text(
+                                GraphFormat.EDGE_LIST.read(
+                                        files, _ -> Optional.of(';'), folder, InputFile.Progress.NONE)))
+                .endsWith("[Node]{id=New York} -EDGE{km=1}-> [Node]{id=Ulm, Donau}\n");
+    }
+
+    @Test
+    void defaultValuesCountAsConvertedBytes() throws IOException {
+        String fallback = "<default>" + "a".repeat(50_000) + "</default>";
+        String nodes =
+                IntStream.range(0, 100)
+                        .mapToObj(id -> "<node id='" + id + "'/>")
+                        .collect(Collectors.joining());
+        List<Path> gexf =
+                write(
+                        Map.of(
+                                "a.gexf",
+                                "<gexf><graph><attributes class='node'><attribute id='0' title='t' type='string'>%s</attribute></attributes><nodes>%s</nodes></graph></gexf>"
+                                        .formatted(fallback, nodes)),
+                        false);
+        Path graphMl =
+                Files.writeString(
+                        folder.resolve("a.graphml"),
+                        "<graphml><key id='t' for='node' attr.name='t' attr.type='string'>%s</key><graph>%s</graph></graphml>"
+                                .formatted(fallback, nodes));
+
+        assertThatThrownBy(() -> new ConvertedBytes(1 << 20).bind(() -> read(GraphFormat.GEXF, gexf)))
+                .hasMessageContaining("more than 1 MiB of rows");
+        List<InputFile> tables = List.of(InputFile.parse(graphMl.toString(), List.of(), InputFile.Progress.NONE));
+        assertThatThrownBy(() ->
+                        new ConvertedBytes(1 << 20)
+                                .bind(() -> Proposal.of(tables, ImportOptions.DEFAULT, folder)))
+                .hasMessageContaining("more than 1 MiB of rows");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.hedgerow.imports.GraphFormat;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.InputFile.Dialect;
 import dev.hedgerow.imports.InputFile.TableColumn;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,17 +69,28 @@ final class FileOptions {
     boolean skipBadRows;
 
     boolean isGiven() {
-        return isForCsv() || !references.isEmpty() || dateOrder != null || skipBadRows;
+        return separator != null || isGivenBesidesSeparator();
+    }
+
+    boolean isGivenBesidesSeparator() {
+        return isOnlyForCsv() || !references.isEmpty() || dateOrder != null || skipBadRows;
     }
 
     /** The format of the files, unless they are tables. */
     Optional<GraphFormat> format(List<InputFile> files) {
-        return GraphFormat.of(files.stream().map(InputFile::path).toList())
-                .filter(each -> !(each.canBeTable() && isForCsv()));
+        List<Path> paths = files.stream().map(InputFile::path).toList();
+        return GraphFormat.of(paths)
+                .filter(each ->
+                        !each.canBeTable()
+                                || !(each.takesSeparator(paths) ? isOnlyForCsv() : isForCsv()));
     }
 
     private boolean isForCsv() {
-        return separator != null || header != null || encoding != null || !columns.isEmpty();
+        return separator != null || isOnlyForCsv();
+    }
+
+    private boolean isOnlyForCsv() {
+        return header != null || encoding != null || !columns.isEmpty();
     }
 
     /** The files with these options. */

@@ -11,6 +11,7 @@ import dev.hedgerow.client.GraphImport;
 import dev.hedgerow.kernel.Ids;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  * The import of files that describe a graph. The node reads them, because a script needs a
  * database.
  */
-record GraphFileImport(ImportContext context, List<Path> files) {
+record GraphFileImport(ImportContext context, List<Path> files, Optional<String> separator) {
     private static final int NAMES_MAX = 20;
 
     /**
@@ -84,7 +85,11 @@ record GraphFileImport(ImportContext context, List<Path> files) {
                 bar.show("sending", i, files.size(), String.valueOf(files.get(i).getFileName()));
                 upload.send(files.get(i));
             }
-            return upload.propose(progress -> show("reading", progress));
+            var separators = new HashMap<String, String>();
+            for (Path file : files) {
+                separator.ifPresent(each -> separators.put(String.valueOf(file.getFileName()), each));
+            }
+            return upload.propose(separators, progress -> show("reading", progress));
         }
     }
 

@@ -106,9 +106,9 @@ public final class ImportCommand {
         boolean exists = exists(graphAddress);
         database.requireFor(files.getFirst());
         boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
-        hasOptions |= sync || missing != MissingNodes.CREATE || fileOptions.isGiven();
+        hasOptions |= sync || missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
-            return copy(graphAddress, files, database, exists, hasOptions);
+            return copy(graphAddress, files, database, exists, hasOptions || fileOptions.isGiven());
         }
         try (var folder = new TemporaryFolder();
                 var bar = new ProgressBar(session.terminal(), session.environment().clock())) {
@@ -119,7 +119,7 @@ public final class ImportCommand {
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             Optional<GraphFormat> format = fileOptions.format(inputs);
             return format.isPresent()
-                    ? graph(of.apply(inputs), format.get(), exists, hasOptions)
+                    ? graph(of.apply(inputs), format.get(), exists, hasOptions, Optional.ofNullable(fileOptions.separator))
                     : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());
         }
     }
@@ -132,11 +132,12 @@ public final class ImportCommand {
     }
 
     private static int graph(
-            ImportContext context, GraphFormat format, boolean exists, boolean hasOptions)
+            ImportContext context, GraphFormat format, boolean exists, boolean hasOptions, Optional<String> separator)
             throws IOException {
         List<Path> paths = context.files().stream().map(InputFile::path).toList();
 
         if (hasOptions
+                || (separator.isPresent() && !format.takesSeparator(paths))
                 || context.files().stream()
                         .anyMatch(file -> !file.targets().isEmpty() || !file.leftOut().isEmpty())) {
             throw UsageErrors.of(
@@ -155,7 +156,7 @@ public final class ImportCommand {
         if (paths.stream().map(Path::getFileName).distinct().count() < paths.size()) {
             throw UsageErrors.of("Two of the files have the same name: rename one");
         }
-        return new GraphFileImport(context, paths).run();
+        return new GraphFileImport(context, paths, separator).run();
     }
 
     /** A directory stands for its files and those of its subdirectories, except hidden ones. */

@@ -14,6 +14,7 @@ import dev.hedgerow.imports.ProposedTable.Reference;
 import dev.hedgerow.imports.RowProblem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Prints a proposal: what becomes of each file, and which rows need a decision. */
@@ -29,14 +30,33 @@ final class ProposalText {
     /** Prints a proposal for a new graph. */
     void print(Proposal proposal) {
         tables(proposal.tables());
-        references(proposal.tables());
-        notes(proposal);
+        Set<String> implied =
+                proposal.problems().stream()
+                        .filter(problem -> problem.kind() == RowProblem.Kind.CREATED_NODE)
+                        .map(RowProblem::type)
+                        .filter(type -> proposal.tables().stream().noneMatch(each -> each.type().equals(type)))
+                        .collect(Collectors.toSet());
+        references(proposal.tables(), implied);
+        notes(proposal, implied);
+        if (proposal.tables().size() == 1 && canBeTriples(proposal.tables().getFirst())) {
+            session.paragraph(
+                    "If each line is a triple, and none a header, --columns source,relation,target makes edges of them.");
+        }
+    }
+
+    private static boolean canBeTriples(ProposedTable table) {
+        return table.references().isEmpty()
+                && table.columns().stream()
+                        .filter(column -> column.type().equals("String"))
+                        .count() == 3
+                && table.properties() <= 4
+                && table.name().matches(".*\\.(tsv|tab|txt)(\\.\\w+)?");
     }
 
     /** Prints what an import changes in a graph. */
     void print(Proposal proposal, List<String> steps, WriteResult preview) {
         tables(proposal.tables());
-        notes(proposal);
+        notes(proposal, Set.of());
         if (!steps.isEmpty()) {
             session.paragraph("The schema changes:");
             steps.forEach(step -> session.print("  " + step));
@@ -72,7 +92,10 @@ final class ProposalText {
         table.print(session.terminal());
     }
 
-    private void references(List<ProposedTable> tables) {
+    /**
+     * @param implied the node types without a file, in which no reference can find a match
+     */
+    private void references(List<ProposedTable> tables, Set<String> implied) {
         Table table = Table.of("COLUMN", "REFERS TO", "EDGE", ">MATCHES");
         for (ProposedTable each : tables) {
             for (Reference reference : each.references()) {
@@ -80,7 +103,7 @@ final class ProposalText {
                         "%s of %s".formatted(reference.column(), each.name()),
                         reference.target(),
                         reference.edge(),
-                        share(reference));
+                        implied.contains(reference.target()) ? "new nodes" : share(reference));
             }
         }
         if (!table.isEmpty()) {
@@ -98,7 +121,7 @@ final class ProposalText {
                         TextFormat.count(reference.matches()), TextFormat.count(reference.rows()));
     }
 
-    private void notes(Proposal proposal) {
+    private void notes(Proposal proposal, Set<String> implied) {
         List<String> notes = new ArrayList<>();
         for (ProposedTable table : proposal.tables()) {
             table.nulls()
@@ -116,7 +139,15 @@ final class ProposalText {
             }
         }
         proposal.unused().forEach(file -> notes.add(file + ": left out, it has no rows"));
-        proposal.problems().forEach(problem -> notes.add(text(problem)));
+        for (RowProblem problem : proposal.problems()) {
+            if (problem.kind() != RowProblem.Kind.CREATED_NODE || !implied.contains(problem.type())) {
+                notes.add(text(problem));
+            }
+        }
+        implied.stream()
+                .sorted()
+                .map("The ends of the edges become %s nodes, with only a key"::formatted)
+                .forEach(notes::add);
         if (!notes.isEmpty()) {
             session.print("");
             notes.forEach(session::print);

@@ -10,6 +10,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The proposal of {@code import} before anything is written. */
 class ImportCommandTest {
@@ -48,5 +50,27 @@ class ImportCommandTest {
                 .contains("3 rows with a customer_id that is no known Customer, such as C9, C8")
                 .contains("the import creates 2 Customer nodes with only a key");
         assertThat(node.asked()).allMatch(request -> request.startsWith("GET "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '~',
+            textBlock =
+                    """
+                    a.csv ~ source,target|a,b|b,c|a,c ~ The ends of the edges become Node nodes
+                    a.tsv ~ a\tis\tx|b\tis\ty|a\thas\ty ~ --columns source,relation,target
+                    """)
+    void loneTableOfEdgesIsExplained(String name, String lines, String note) throws IOException {
+        node.answers(
+                "/v1/graphs/proposed",
+                404,
+                """
+                {"status": 404, "code": "graph_not_found", "detail": "no graph", "context": {},
+                 "violations": [], "conflicts": []}\
+                """);
+        Path file = Files.writeString(folder.resolve(name), lines.replace('|', '\n') + "\n");
+
+        assertThat(node.run(Map.of(), "import", "proposed", file.toString())).isEqualTo(2);
+        assertThat(node.out()).contains(note).doesNotContain("no known", "0 of 3");
     }
 }

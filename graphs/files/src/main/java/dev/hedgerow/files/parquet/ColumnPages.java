@@ -1,5 +1,7 @@
 package dev.hedgerow.files.parquet;
 
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,8 +121,9 @@ final class ColumnPages implements PageReader {
 
     /** The bytes of a page as they are stored. Also reserves the decompressed ones. */
     private byte[] stored(PageHeader header) throws IOException {
-        reserve(header.getCompressed_page_size());
-        reserve(header.getUncompressed_page_size());
+        int packed = header.getCompressed_page_size();
+        int plain = header.getUncompressed_page_size();
+        reserve(packed < 0 || plain < 0 ? -1 : (long) packed + plain);
         byte[] stored = file.next(header.getCompressed_page_size());
         if (header.isSetCrc()) {
             var crc = new CRC32();
@@ -197,7 +200,20 @@ final class ColumnPages implements PageReader {
         if (bytes < 0) {
             throw failed(new IOException("a page has a negative size"));
         }
-        memory.reserve(bytes);
+        try {
+            memory.reserve(bytes);
+        } catch (HedgerowException e) {
+            if (e.failure() != Failure.LIMIT_EXCEEDED && e.failure() != Failure.REQUEST_TOO_LARGE) {
+                throw e;
+            }
+            throw HedgerowException.causedBy(
+                    e,
+                    e.failure(),
+                    "a page of column '%s' needs %,d MiB, more memory than is left. Write the file with smaller row groups, such as to_parquet(…, row_group_size=50) for long texts, or give 'hedgerow import' or 'load' more memory, such as HEDGEROW_HEAP=4g"
+                            .formatted(
+                                    String.join(".", column.getPath()),
+                                    Math.ceilDiv(pageBytes + bytes, 1 << 20)));
+        }
         pageBytes += bytes;
     }
 

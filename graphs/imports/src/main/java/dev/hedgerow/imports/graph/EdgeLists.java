@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,17 +16,27 @@ import org.jspecify.annotations.Nullable;
  * values, or a dictionary of Python.
  */
 public final class EdgeLists {
-    private static final Pattern SEPARATOR = Pattern.compile("[ \\t,]+");
+    private static final Pattern ANY_SEPARATOR = Pattern.compile("[ \\t,]+");
+    private static final Pattern TABS = Pattern.compile("\\t[ \\t]*+");
+    private static final Pattern ONLY_NUMBERS = Pattern.compile("[-+.eE0-9 \\t]*+");
+    private static final Pattern NUMBER =
+            Pattern.compile("(?i)[-+]?+(?:[0-9.]++(?:e[-+]?+[0-9]++)?+|inf|nan)");
+    private static final String ADVICE =
+            ". If names have spaces, separate the fields with tabs, or name the separator (--separator)";
     private static final Pattern PYTHON =
             Pattern.compile("'((?:[^'\"\\\\]|\\\\\\\\)*+)'|\\b(True|False|None)\\b");
     private static final int FIELDS_MAX = 16;
 
     private final GraphSink sink;
+    private final GraphFile file;
+    private Optional<Pattern> separator;
     private boolean isBipartite;
     private int width;
 
-    private EdgeLists(GraphSink sink) {
+    private EdgeLists(GraphSink sink, GraphFile file) {
         this.sink = sink;
+        this.file = file;
+        this.separator = file.separator().map(each -> Pattern.compile("" + each, Pattern.LITERAL));
     }
 
     public static void read(List<GraphFile> files, GraphSink sink) {
@@ -41,7 +52,7 @@ public final class EdgeLists {
                                             ? number
                                             : text)));
         });
-        files.forEach(file -> sink.begin(file).lines(new EdgeLists(sink)::line));
+        files.forEach(file -> sink.begin(file).lines(new EdgeLists(sink, file)::line));
     }
 
     private void line(String text) {
@@ -51,13 +62,9 @@ public final class EdgeLists {
             return;
         }
         int dictionary = text.indexOf('{');
-        List<String> fields =
-                List.of(
-                        SEPARATOR.split(
-                                (dictionary < 0 ? text : text.substring(0, dictionary)).strip(),
-                                FIELDS_MAX + 1));
+        List<String> fields = fields(text, dictionary);
         width = width == 0 ? Math.clamp(fields.size(), 2, FIELDS_MAX) : width;
-        GraphFile.requireWidth(fields, width);
+        check(fields);
         Map<String, @Nullable Object> properties =
                 dictionary < 0 ? new HashMap<>() : dictionary(text.substring(dictionary));
         for (int i = 2; i < fields.size(); i++) {
@@ -69,6 +76,42 @@ public final class EdgeLists {
                 GraphSink.EDGE,
                 GraphSink.scoped(isBipartite ? "Right" : GraphSink.NODE, fields.get(1)),
                 properties);
+    }
+
+    private List<String> fields(String line, int dictionary) {
+        String text = (dictionary < 0 ? line : line.substring(0, dictionary)).strip();
+        // KONECT mixes tabs and spaces between its numbers
+        if (separator.isEmpty() && text.contains("\t") && !ONLY_NUMBERS.matcher(text).matches()) {
+            separator = Optional.of(TABS);
+        }
+        List<String> fields =
+                Stream.of(separator.orElse(ANY_SEPARATOR).split(text, FIELDS_MAX + 1))
+                        .map(String::strip)
+                        .toList();
+        return dictionary >= 0 && fields.getLast().isEmpty()
+                ? fields.subList(0, fields.size() - 1)
+                : fields;
+    }
+
+    /** A name that was split at its spaces shows as a further field, or as a word for a weight. */
+    private void check(List<String> fields) {
+        if (fields.size() != width) {
+            throw new IllegalArgumentException(
+                    "expected %d fields, got %d%s"
+                            .formatted(width, fields.size(), separator.isEmpty() ? ADVICE : ""));
+        }
+        if (fields.get(0).isEmpty() || fields.get(1).isEmpty()) {
+            throw new IllegalArgumentException("expected two ids, got an empty field");
+        }
+        if (width > 2 && !NUMBER.matcher(fields.get(2)).matches()) {
+            if (separator.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "the third field, '%.40s', is no weight%s".formatted(fields.get(2), ADVICE));
+            }
+            sink.note(
+                    "The third field of %s becomes 'weight', but is not always a number. To name the fields, use --columns."
+                            .formatted(file.name()));
+        }
     }
 
     private static Map<String, @Nullable Object> dictionary(String python) {

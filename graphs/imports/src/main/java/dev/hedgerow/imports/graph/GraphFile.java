@@ -25,6 +25,7 @@ import java.time.DateTimeException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,15 @@ public final class GraphFile {
 
     private final Path path;
     private final InputFile.Progress progress;
+    private final Optional<Character> separator;
     private long line = 1;
 
-    public GraphFile(Path path, InputFile.Progress progress) {
+    /**
+     * @param separator of the fields of an edge list; empty if its lines show it
+     */
+    public GraphFile(Path path, Optional<Character> separator, InputFile.Progress progress) {
         this.path = path;
+        this.separator = separator;
         this.progress = progress;
     }
 
@@ -53,6 +59,10 @@ public final class GraphFile {
 
     public String name() {
         return String.valueOf(path.getFileName());
+    }
+
+    Optional<Character> separator() {
+        return separator;
     }
 
     long line() {

@@ -5,6 +5,7 @@ import dev.hedgerow.files.Row;
 import dev.hedgerow.files.RowOperation;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.files.SourceLocation;
+import dev.hedgerow.imports.ConvertedBytes;
 import dev.hedgerow.imports.GraphRows;
 import dev.hedgerow.imports.InputFile;
 import dev.hedgerow.imports.column.Hash;
@@ -107,7 +108,7 @@ public final class GraphSink implements AutoCloseable {
         this.rows =
                 new RowWriter(
                         new BufferedOutputStream(
-                                Files.newOutputStream(GraphRows.file(folder)), 1 << 16),
+                                ConvertedBytes.create(GraphRows.file(folder)), 1 << 16),
                         "the converted rows");
     }
 
@@ -198,6 +199,7 @@ public final class GraphSink implements AutoCloseable {
             throw new IllegalArgumentException(
                     "an id must be a valid text of at most %,d characters".formatted(ID_MAX));
         }
+        ConvertedBytes.check();
         int number = Math.floorMod(Hash.of(id), PARTITIONS);
         try {
             DataOutputStream out = partitions[number];
@@ -205,7 +207,7 @@ public final class GraphSink implements AutoCloseable {
                 out =
                         new DataOutputStream(
                                 new BufferedOutputStream(
-                                        Files.newOutputStream(partition(number)), BUFFER_BYTES));
+                                        ConvertedBytes.create(partition(number)), BUFFER_BYTES));
                 partitions[number] = out;
             }
             out.writeByte(KINDS.indexOf(kind));
@@ -237,6 +239,7 @@ public final class GraphSink implements AutoCloseable {
                     names.add(in.readUTF());
                 }
                 account.checkpoint();
+                ConvertedBytes.check();
                 try {
                     consumer.accept(
                             new Entry(

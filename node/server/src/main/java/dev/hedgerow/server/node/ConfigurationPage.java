@@ -38,7 +38,7 @@ public final class ConfigurationPage {
                         | variable | default | description |
                         |---|---|---|
                         | `JAVA_HOME` | found | The Java 25 installation. |
-                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the node, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. |
+                        | `HEDGEROW_HEAP` | `1g` | The Java heap of the node, such as `4g`, at least `64m`. The store (`store-memory`) and the JVM (about 90 MiB) use more memory. It is also the heap of `import` and `load`, which have at least `256m`. |
                         | `HEDGEROW_JAVA_OPTS` | | More options for Java. |
 
                         Commands read these variables:
