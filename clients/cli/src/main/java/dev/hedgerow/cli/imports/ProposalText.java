@@ -45,11 +45,13 @@ final class ProposalText {
     }
 
     private static boolean canBeTriples(ProposedTable table) {
+        List<String> types =
+                table.columns().stream()
+                        .filter(column -> !column.property().matches("source_file|row_number"))
+                        .map(ProposedTable.Column::type)
+                        .toList();
         return table.references().isEmpty()
-                && table.columns().stream()
-                        .filter(column -> column.type().equals("String"))
-                        .count() == 3
-                && table.properties() <= 4
+                && types.equals(List.of("String", "String", "String"))
                 && table.name().matches(".*\\.(tsv|tab|txt)(\\.\\w+)?");
     }
 

@@ -58,7 +58,7 @@ class ImportCommandTest {
             textBlock =
                     """
                     a.csv ~ source,target|a,b|b,c|a,c ~ The ends of the edges become Node nodes
-                    a.tsv ~ a\tis\tx|b\tis\ty|a\thas\ty ~ --columns source,relation,target
+                    a.tsv ~ a\tis\tx|b\tis\ty|a\thas\ty|b\tis\tx ~ --columns source,relation,target
                     """)
     void loneTableOfEdgesIsExplained(String name, String lines, String note) throws IOException {
         node.answers(
