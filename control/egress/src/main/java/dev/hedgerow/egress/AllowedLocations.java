@@ -56,7 +56,8 @@ public final class AllowedLocations {
      * Checks an address without reading it.
      *
      * @param address an absolute path, or {@code s3://BUCKET/PREFIX}
-     * @throws HedgerowException INVALID_REQUEST; FORBIDDEN
+     * @throws HedgerowException INVALID_REQUEST; FORBIDDEN; INVALID_CONFIGURATION if the allowed
+     *     directory is missing
      */
     public Location open(String address) {
         if (address.length() > ADDRESS_MAX
@@ -91,7 +92,21 @@ public final class AllowedLocations {
     }
 
     Path require(Path path) {
-        return real(path).orElseThrow(() -> forbidden(path.toString()));
+        return real(path).orElseThrow(() -> refusal(path));
+    }
+
+    /** An allowed directory is never created: it would hide that a disk is not mounted. */
+    private HedgerowException refusal(Path path) {
+        for (Path folder : folders) {
+            if (!Files.isDirectory(folder)
+                    && LocalPaths.real(path).startsWith(LocalPaths.real(folder.normalize()))) {
+                return HedgerowException.of(
+                        Failure.INVALID_CONFIGURATION,
+                        "The directory %s of the setting %s is missing. The node's operator can mount its disk, or create it"
+                                .formatted(folder, setting));
+            }
+        }
+        return forbidden(path.toString());
     }
 
     private HedgerowException forbidden(String address) {

@@ -53,6 +53,20 @@ class LocationsTest {
     }
 
     @Test
+    void missingFolderIsReportedAndNotCreated() throws IOException {
+        Path disk = Files.createDirectory(root.resolve("disk"));
+        AllowedLocations allowed = allow(disk.toString());
+        Location opened = allowed.open(disk + "/a");
+        Files.delete(disk);
+
+        String missing = disk + " of the setting places is missing";
+        assertThatThrownBy(() -> allowed.open(disk + "/a")).hasMessageContaining(missing);
+        assertThatThrownBy(() -> opened.write("b", ONE)).hasMessageContaining(missing);
+        assertThatThrownBy(() -> allowed.open(root + "/other")).hasMessageContaining("not allowed");
+        assertThat(disk).doesNotExist();
+    }
+
+    @Test
     @SystemTier
     @Timeout(300)
     void bucketListsReadsAndReplacesFiles() throws IOException, InterruptedException {

@@ -50,7 +50,7 @@ public final class ArchiveInspection {
                 .limit(PROBLEMS_MAX / 2)
                 .forEach(each ->
                         problems.add(
-                                "The last 'backup check' of %s has failed: %s"
+                                "A 'backup check' of %s has failed, and none of the newest backup has succeeded since: %s"
                                         .formatted(
                                                 each.getKey().equals(CellBackup.CELL)
                                                         ? "the cell"

@@ -24,15 +24,17 @@ import java.util.TreeMap;
 
 /**
  * Operation that downloads every chunk of an archived backup and verifies it, like {@code restic
- * check --read-data}. A failure is recorded until the next check of that graph or cell succeeds.
- * The record raises an alert, and makes backups verify every chunk that they share.
+ * check --read-data}. A failure is recorded until a check of the newest backup of that graph or
+ * cell succeeds. The record raises an alert, and makes backups verify every chunk that they share.
+ * A backup relies unread only on chunks of its predecessor, so an intact newest backup ends the
+ * spread of damage, and an intact older one proves nothing.
  *
  * <p>It does not exclude backups, which would then be late by the time of a download.
  */
 record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
     static final String KIND = "check-backup";
 
-    /** The message of the last check, if that has failed; by the id of the graph, or "cell". */
+    /** The message of the last check that has failed; by the id of the graph, or "cell". */
     static final JsonRecords<String> FAILED =
             new JsonRecords<>(Archives.SPACE, "failed-check", String.class);
 
@@ -50,6 +52,13 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
 
     /** The result, with the bytes before compression. */
     record Checked(String backup, int chunks, long bytes) {}
+
+    /**
+     * The result of the step.
+     *
+     * @param wasNewest at the start of the check, which frequent backups overtake
+     */
+    record Verified(Checked checked, boolean wasNewest) {}
 
     /** The failed checks of the cell, and of the graphs that are not deleted. */
     static Map<String, String> failures(Core core) {
@@ -110,14 +119,19 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
 
     @Override
     public void run(Request request, Steps steps) {
-        Checked checked = steps.run("read", Checked.class, () -> recordingFailure(request, steps));
-        steps.commit("record", tx -> FAILED.delete(tx, request.subject()));
-        steps.output(checked);
+        Verified verified =
+                steps.run("verify", Verified.class, () -> recordingFailure(request, steps));
+        if (verified.wasNewest()) {
+            steps.commit("record", tx -> FAILED.delete(tx, request.subject()));
+        }
+        steps.output(verified.checked());
     }
 
-    private Checked recordingFailure(Request request, Steps steps) {
+    private Verified recordingFailure(Request request, Steps steps) {
         try {
-            return read(series(request), find(request), steps);
+            String newest = find(new Request(request.graph(), Optional.empty()));
+            String backup = request.backup().isPresent() ? find(request) : newest;
+            return new Verified(read(series(request), backup, steps), backup.equals(newest));
         } catch (HedgerowException e) {
             // a cancellation says nothing about the backup
             steps.progress().check();
@@ -151,11 +165,11 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
     }
 
     private static Checked read(BackupSeries series, String backup, Steps steps) {
-        BackupSeries.Manifest manifest = series.manifest(backup);
         ArchiveFiles chunks = series.chunks(backup);
         var seen = new HashSet<String>();
         long bytes = 0;
         try {
+            BackupSeries.Manifest manifest = series.manifest(backup);
             series.requireChunks(backup, manifest);
             for (BackupSeries.Piece piece : manifest.pieces()) {
                 if (seen.add(piece.sha256())) {
@@ -170,6 +184,13 @@ record BackupCheck(Core core) implements OperationType<BackupCheck.Request> {
                         Failure.NOT_FOUND,
                         "The backup %s was thinned during its check: check one from 'hedgerow backup create', which stays"
                                 .formatted(backup));
+            }
+            if (e.failure() == Failure.CORRUPT) {
+                throw HedgerowException.causedBy(
+                        e,
+                        Failure.CORRUPT,
+                        "The backup %s cannot be restored. Run 'hedgerow backup create', which writes the damaged chunks of the current data anew, and check that backup. %s"
+                                .formatted(backup, e.getMessage()));
             }
             throw e;
         }

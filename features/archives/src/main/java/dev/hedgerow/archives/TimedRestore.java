@@ -31,6 +31,7 @@ record TimedRestore(Core core, Principal principal, String name, Instant time) {
         }
     }
 
+    /** The catalog runs this, with the revert, on the working memory of the principal. */
     private Graphs.Staged stage(InputStream dump, RequestOperation run) {
         Graphs.Staged staged =
                 core.graphs().stageDump(run.counted(dump), core.engine().parts().attachments());

@@ -19,7 +19,7 @@
  * ("unused", directory)    an archive that no graph needs now
  * ("used", graph)          the last request
  * ("backup", graph)        the last backup, also of "cell"
- * ("failed-check", graph)  why the last check of a backup has failed, also of "cell"
+ * ("failed-check", graph)  why a check of a backup has failed, also of "cell"
  * </pre>
  */
 @NullMarked

@@ -64,11 +64,15 @@ final class BackupSafetyTest {
         server.close();
     }
 
-    private static void change(String directory, UnaryOperator<byte[]> damage) throws IOException {
+    private static List<Path> files(String directory) throws IOException {
         try (Stream<Path> all = Files.walk(folder.resolve("archive").resolve(directory))) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                Files.write(file, damage.apply(Files.readAllBytes(file)));
-            }
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private static void change(String directory, UnaryOperator<byte[]> damage) throws IOException {
+        for (Path file : files(directory)) {
+            Files.write(file, damage.apply(Files.readAllBytes(file)));
         }
     }
 
@@ -141,6 +145,31 @@ final class BackupSafetyTest {
             done(server, server.post(backup + "/check", Map.of()));
             await(server, () -> server.gauge(FAILING) == 0);
         }
+    }
+
+    @Test
+    void intactOlderBackupEndsNeitherAlertNorRepair() throws IOException {
+        String id = server.towns("mixed");
+        String backup = "/v1/graphs/mixed/backup";
+        String chunks = "graphs/default/mixed/chunks";
+        var older = Map.of("backup", done(server, server.post(backup, null)).get("backup"));
+        ok(query(server, "mixed", "MATCH (t:Town {code: 'B'}) DETACH DELETE t"));
+        List<Path> intact = files(chunks);
+        done(server, server.post(backup, null));
+        for (Path file : files(chunks)) {
+            if (!intact.contains(file)) {
+                Files.write(file, flipped(Files.readAllBytes(file)));
+            }
+        }
+        assertThat(failure(server.post(backup + "/check", Map.of()))).isEqualTo("corrupt");
+
+        done(server, server.post(backup + "/check", older));
+
+        assertThat(problems()).contains(id, "hedgerow backup create");
+        done(server, server.post(backup, null));
+        ok(restore("mixed", "mended", Map.of()));
+        done(server, server.post(backup + "/check", Map.of()));
+        assertThat(problems()).doesNotContain(id);
     }
 
     @Test
