@@ -1,6 +1,7 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.api.ChangeView;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.graph.EntityKey.NodeKey;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.schema.OpenRow;
@@ -109,7 +110,7 @@ public final class Captions {
                                                     end,
                                                     ChangedRow.State.of(
                                                             node.type(), node.values())))
-                                    .orElseGet(() -> ValueTexts.cut(key(end), LENGTH_MAX)));
+                                    .orElseGet(() -> Excerpts.cut(key(end), LENGTH_MAX)));
         }
         ends.clear();
         var seen = new HashMap<String, NodeKey>();
@@ -222,7 +223,7 @@ public final class Captions {
         return line(key)
                 + node.before()
                         .flatMap(old -> property(old).map(old.properties()::get))
-                        .map(value -> ValueTexts.cut(String.valueOf(value), LENGTH_MAX))
+                        .map(value -> Excerpts.cut(String.valueOf(value), LENGTH_MAX))
                         .filter(old -> !old.equals(text(key)))
                         .map(old -> " (was %s)".formatted(ValueTexts.of(old)))
                         .orElse("");
@@ -239,7 +240,7 @@ public final class Captions {
             naming.add(property.get());
             named.add(key);
         }
-        return ValueTexts.cut(text, LENGTH_MAX);
+        return Excerpts.cut(text, LENGTH_MAX);
     }
 
     private static String key(NodeKey node) {

@@ -3,7 +3,7 @@ package dev.hedgerow.core;
 import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.ChangeView.Caption;
 import dev.hedgerow.api.ChangeView.Field;
-import dev.hedgerow.api.ChangeView.Span;
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,20 +24,14 @@ public final class ChangeViews {
     private static final List<String> KINDS =
             List.of("row", "text", "value", "vector", "identifier");
 
-    /** Characters of a value, and of an unchanged part of a text, in a line. */
+    /** Characters of a value in a line. */
     private static final int VALUE_MAX = 300;
-
-    private static final int CONTEXT = 30;
-
-    /** The limit for a check or a stored query, which is never cut. */
-    private static final int WHOLE = Integer.MAX_VALUE;
 
     /** After so many fields, a line has only the short values, and the names of the others. */
     private static final int FIELDS_MAX = 12;
 
     private static final int SHORT = 40;
     private static final double PARALLEL = 0.99;
-    private static final Pattern MARKER = Pattern.compile("\\[-|-]|\\{\\+|\\+}");
 
     private ChangeViews() {}
 
@@ -159,12 +152,12 @@ public final class ChangeViews {
         return switch (value) {
             case null -> "null";
             case Node node ->
-                    ValueTexts.cut(
+                    Excerpts.cut(
                             ValueTexts.of(
                                     ChangedRow.State.of(node.type(), node.values()).properties()),
                             VALUE_MAX);
             case Edge edge ->
-                    ValueTexts.cut(
+                    Excerpts.cut(
                             ValueTexts.of(
                                     ChangedRow.State.of(edge.type(), edge.values()).properties()),
                             VALUE_MAX);
@@ -217,7 +210,7 @@ public final class ChangeViews {
         var named = new ArrayList<String>();
         for (Field field : others) {
             String name = ValueTexts.name(field.name());
-            String text = text(field, kind, isWhole ? WHOLE : VALUE_MAX);
+            String text = text(field, kind, isWhole ? Excerpts.WHOLE : VALUE_MAX);
             boolean hasRoom =
                     kind == Change.Kind.DELETED
                             ? parts.isEmpty()
@@ -249,14 +242,14 @@ public final class ChangeViews {
         UnaryOperator<String> quote =
                 field.kind().equals("text") ? ValueTexts::quoted : text -> text;
         UnaryOperator<String> shown =
-                value -> quote.apply(ValueTexts.cut(value, max)) + unread(excess(value, max));
+                value -> quote.apply(Excerpts.cut(value, max)) + Excerpts.unread(value, max);
         Optional<String> before = field.before().map(shown);
         Optional<String> after = field.after().map(shown);
         if (kind != Change.Kind.UPDATED) {
             return after.or(() -> before).orElseThrow();
         }
         return field.words()
-                .map(words -> quote.apply(text(words, max)) + unread(excess(words, max)))
+                .map(words -> quote.apply(Excerpts.line(words, max)) + Excerpts.unread(words, max))
                 .or(() ->
                         field.similarity()
                                 .map(cosine ->
@@ -266,50 +259,5 @@ public final class ChangeViews {
                                                 after.orElseThrow(),
                                                 cosine)))
                 .orElseGet(() -> before.orElse("null") + " → " + after.orElse("null"));
-    }
-
-    private static long excess(String text, int max) {
-        return Math.max(0, text.codePointCount(0, text.length()) - max);
-    }
-
-    private static long excess(List<Span> words, int max) {
-        return words.stream()
-                .filter(span -> !span.op().equals("keep"))
-                .mapToLong(span -> excess(span.text(), max))
-                .sum();
-    }
-
-    private static String unread(long characters) {
-        return characters == 0
-                ? ""
-                : String.format(Locale.ROOT, " (%,d more characters unread)", characters);
-    }
-
-    /** With the markers of {@code git diff --word-diff}. */
-    private static String text(List<Span> words, int max) {
-        var line = new StringBuilder();
-        for (Span span : words) {
-            String text =
-                    MARKER.matcher(
-                                    span.op().equals("keep")
-                                            ? span.text()
-                                            : ValueTexts.cut(span.text(), max))
-                            .replaceAll(found ->
-                                    found.group().charAt(0) + "\\\\" + found.group().charAt(1));
-            int length = text.codePointCount(0, text.length());
-            line.append(
-                    switch (span.op()) {
-                        case "delete" -> "[-" + text + "-]";
-                        case "insert" -> "{+" + text + "+}";
-                        default ->
-                                length <= 2 * CONTEXT || max == WHOLE
-                                        ? text
-                                        : ValueTexts.cut(text, CONTEXT)
-                                                + text.substring(
-                                                        text.offsetByCodePoints(
-                                                                0, length - CONTEXT));
-                    });
-        }
-        return line.toString();
     }
 }

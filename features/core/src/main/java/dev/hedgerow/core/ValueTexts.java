@@ -6,6 +6,7 @@ import com.github.difflib.algorithm.myers.MyersDiff;
 import com.github.difflib.patch.AbstractDelta;
 import com.github.difflib.patch.DeltaType;
 import dev.hedgerow.api.ChangeView.Span;
+import dev.hedgerow.api.WordDiff;
 import dev.hedgerow.kernel.FloatList;
 import dev.hedgerow.schema.Json;
 import dev.hedgerow.schema.Values;
@@ -13,7 +14,6 @@ import dev.hedgerow.schema.Vector;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Values as texts that are safe to show: none can control a terminal or hide a character. */
@@ -35,11 +36,6 @@ public final class ValueTexts {
     /** Myers' algorithm takes quadratic time in the number of differing words. */
     private static final int EDITS_MAX = 200;
 
-    /** A shorter match between two changes is by chance, and only makes them hard to read. */
-    private static final int CHANCE_MAX = 4;
-
-    private static final int WORDS_MAX = 5_000;
-    private static final Pattern WORD = Pattern.compile("(?<=\\S)(?=\\s)");
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
     private static final Pattern IDENTIFIER =
             Pattern.compile(
@@ -89,13 +85,6 @@ public final class ValueTexts {
     /** An escaped name as in Cypher. */
     static String name(String escaped) {
         return NAME.matcher(escaped).matches() ? escaped : '`' + escaped.replace("`", "``") + '`';
-    }
-
-    /** At most so many code points, and an ellipsis in place of the others. */
-    public static String cut(String text, int max) {
-        return text.codePointCount(0, text.length()) <= max
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, max)) + "…";
     }
 
     /** The name of a property, escaped and as in Cypher. */
@@ -184,54 +173,27 @@ public final class ValueTexts {
         return IntStream.range(0, one.length).mapToDouble(i -> one[i] * other[i]).sum();
     }
 
-    /**
-     * The word diff; empty if the texts have less than a third in common.
-     *
-     * @param escape is applied to each span
-     */
     static Optional<List<Span>> words(String before, String after, UnaryOperator<String> escape) {
-        List<String> old = List.of(WORD.split(before, WORDS_MAX));
-        List<AbstractDelta<String>> deltas;
+        return WordDiff.of(before, after, ValueTexts::align, escape);
+    }
+
+    private static List<Span> align(List<String> before, List<String> after) {
         try {
-            deltas =
-                    DiffUtils.diff(
-                                    old,
-                                    List.of(WORD.split(after, WORDS_MAX)),
-                                    new MyersDiff<String>(),
-                                    new EditLimit(),
-                                    true)
-                            .getDeltas();
+            var patch =
+                    DiffUtils.diff(before, after, new MyersDiff<String>(), new EditLimit(), true);
+            return patch.getDeltas().stream().flatMap(ValueTexts::spans).toList();
         } catch (CancellationException _) {
-            return Optional.empty();
+            return List.of();
         }
-        var spans = new ArrayList<Span>();
-        var deleted = new StringBuilder();
-        var inserted = new StringBuilder();
-        int kept = 0;
-        for (int i = 0; i <= deltas.size(); i++) {
-            String source =
-                    i == deltas.size() ? "" : String.join("", deltas.get(i).getSource().getLines());
-            boolean isInner = i > 0 && i < deltas.size() - 1;
-            if (i == deltas.size()
-                    || (deltas.get(i).getType() == DeltaType.EQUAL
-                            && !(isInner && source.length() <= CHANCE_MAX))) {
-                spans.addAll(
-                        List.of(
-                                new Span("delete", escape.apply(deleted.toString())),
-                                new Span("insert", escape.apply(inserted.toString())),
-                                new Span("keep", escape.apply(source))));
-                deleted.setLength(0);
-                inserted.setLength(0);
-                kept += source.length();
-            } else {
-                deleted.append(source);
-                inserted.append(String.join("", deltas.get(i).getTarget().getLines()));
-            }
-        }
-        spans.removeIf(span -> span.text().isEmpty());
-        return 3L * kept > Math.min(before.length(), after.length())
-                ? Optional.of(spans)
-                : Optional.empty();
+    }
+
+    private static Stream<Span> spans(AbstractDelta<String> delta) {
+        String source = String.join("", delta.getSource().getLines());
+        return delta.getType() == DeltaType.EQUAL
+                ? Stream.of(new Span("keep", source))
+                : Stream.of(
+                        new Span("delete", source),
+                        new Span("insert", String.join("", delta.getTarget().getLines())));
     }
 
     private static final class EditLimit implements DiffAlgorithmListener {

@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Review.LeaveOut;
 import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.api.Review.Trimmed;
@@ -15,7 +16,6 @@ import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
-import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.EntityKey;
@@ -310,7 +310,7 @@ final class LeaveOuts {
             List<String> lines =
                     first.stream()
                             .map(row ->
-                                    ValueTexts.cut(RowViews.change(row, captions).line(), LINE_MAX))
+                                    Excerpts.cut(RowViews.change(row, captions).line(), LINE_MAX))
                             .toList();
             int count = keys.size();
             if (source.schema().isOpen()) {
