@@ -1,6 +1,6 @@
 /**
  * The REST API: its endpoints, and their requests and responses as records that server and Java
- * client share.
+ * client share. {@link WordDiff} and {@link Excerpts} compute the texts of a {@link ChangeView}.
  *
  * <p>This is the only description of the API. All of {@code openapi.yaml} and the console's
  * TypeScript types are generated from it, with the Javadoc as descriptions (decisions 0017 and

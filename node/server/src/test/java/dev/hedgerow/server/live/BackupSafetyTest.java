@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.archives.GraphBackup;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.UnlistedGraphs;
@@ -17,6 +20,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.store.Reader;
@@ -32,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -225,6 +230,26 @@ final class BackupSafetyTest {
                 assertThat(core.graphs().find(then, "default", graph + "-then")).isEmpty();
             }
         }
+    }
+
+    @Test
+    void stageOfARestoreIsChargedToTheCaller() {
+        server.towns("charged");
+        byte[] dump =
+                ok(server.get("/v1/graphs/charged/dump")).body().getBytes(StandardCharsets.UTF_8);
+        var caller = Principal.ofNode("ann", "ann", "default", Privilege.ADMINISTER);
+        Function<RequestOperation, Graphs.Staged> stage =
+                _ -> {
+                    assertThat(ResourceAccount.current()).isNotSameAs(ResourceAccount.UNLIMITED);
+                    return core.graphs()
+                            .stageDump(
+                                    new ByteArrayInputStream(dump),
+                                    core.engine().parts().attachments());
+                };
+
+        var _ = core.catalog().load(caller, "paid", Optional.empty(), "restore", stage);
+
+        assertThat(towns(server, "paid")).isEqualTo("A B");
     }
 
     @Test
