@@ -10,6 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.archives.GraphBackup;
 import dev.hedgerow.core.Core;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.UnlistedGraphs;
@@ -17,6 +20,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.operations.Schedules;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.store.Reader;
@@ -32,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -64,11 +69,15 @@ final class BackupSafetyTest {
         server.close();
     }
 
-    private static void change(String directory, UnaryOperator<byte[]> damage) throws IOException {
+    private static List<Path> files(String directory) throws IOException {
         try (Stream<Path> all = Files.walk(folder.resolve("archive").resolve(directory))) {
-            for (Path file : all.filter(Files::isRegularFile).toList()) {
-                Files.write(file, damage.apply(Files.readAllBytes(file)));
-            }
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private static void change(String directory, UnaryOperator<byte[]> damage) throws IOException {
+        for (Path file : files(directory)) {
+            Files.write(file, damage.apply(Files.readAllBytes(file)));
         }
     }
 
@@ -144,6 +153,31 @@ final class BackupSafetyTest {
     }
 
     @Test
+    void intactOlderBackupEndsNeitherAlertNorRepair() throws IOException {
+        String id = server.towns("mixed");
+        String backup = "/v1/graphs/mixed/backup";
+        String chunks = "graphs/default/mixed/chunks";
+        var older = Map.of("backup", done(server, server.post(backup, null)).get("backup"));
+        ok(query(server, "mixed", "MATCH (t:Town {code: 'B'}) DETACH DELETE t"));
+        List<Path> intact = files(chunks);
+        done(server, server.post(backup, null));
+        for (Path file : files(chunks)) {
+            if (!intact.contains(file)) {
+                Files.write(file, flipped(Files.readAllBytes(file)));
+            }
+        }
+        assertThat(failure(server.post(backup + "/check", Map.of()))).isEqualTo("corrupt");
+
+        done(server, server.post(backup + "/check", older));
+
+        assertThat(problems()).contains(id, "hedgerow backup create");
+        done(server, server.post(backup, null));
+        ok(restore("mixed", "mended", Map.of()));
+        done(server, server.post(backup + "/check", Map.of()));
+        assertThat(problems()).doesNotContain(id);
+    }
+
+    @Test
     void actionOfAScheduleFindsAChangedManifest() throws IOException {
         server.towns("planned");
         done(server, server.post("/v1/graphs/planned/backup", null));
@@ -196,6 +230,26 @@ final class BackupSafetyTest {
                 assertThat(core.graphs().find(then, "default", graph + "-then")).isEmpty();
             }
         }
+    }
+
+    @Test
+    void stageOfARestoreIsChargedToTheCaller() {
+        server.towns("charged");
+        byte[] dump =
+                ok(server.get("/v1/graphs/charged/dump")).body().getBytes(StandardCharsets.UTF_8);
+        var caller = Principal.ofNode("ann", "ann", "default", Privilege.ADMINISTER);
+        Function<RequestOperation, Graphs.Staged> stage =
+                _ -> {
+                    assertThat(ResourceAccount.current()).isNotSameAs(ResourceAccount.UNLIMITED);
+                    return core.graphs()
+                            .stageDump(
+                                    new ByteArrayInputStream(dump),
+                                    core.engine().parts().attachments());
+                };
+
+        var _ = core.catalog().load(caller, "paid", Optional.empty(), "restore", stage);
+
+        assertThat(towns(server, "paid")).isEqualTo("A B");
     }
 
     @Test
