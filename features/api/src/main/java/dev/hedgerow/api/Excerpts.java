@@ -53,10 +53,7 @@ public final class Excerpts {
         var line = new StringBuilder();
         for (Span span : words) {
             String text =
-                    MARKER.matcher(
-                                    span.op().equals("keep")
-                                            ? span.text()
-                                            : cut(span.text(), max))
+                    MARKER.matcher(span.op().equals("keep") ? span.text() : cut(span.text(), max))
                             .replaceAll(found ->
                                     found.group().charAt(0) + "\\\\" + found.group().charAt(1));
             int length = text.codePointCount(0, text.length());

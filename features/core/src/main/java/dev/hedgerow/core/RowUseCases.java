@@ -133,7 +133,9 @@ public final class RowUseCases {
                             .toList();
             attempts = () -> attempt(graph, request(principal, graph, mutation, rows, key));
         }
-        return engine.charged(principal.account(), () -> engine.queries().write(graph, mutation.branch(), WAIT_MAX, attempts));
+        return engine.charged(
+                principal.account(),
+                () -> engine.queries().write(graph, mutation.branch(), WAIT_MAX, attempts));
     }
 
     private static WriteAttempt<WriteOutcome> attempt(Graph graph, WriteRequest request) {
@@ -222,7 +224,8 @@ public final class RowUseCases {
                                 read.accept(rows);
                                 load.progress().at(rows, bytes);
                             };
-                    return account.bind(() -> work.apply(request(principal, graph, load, progress)));
+                    return account.bind(
+                            () -> work.apply(request(principal, graph, load, progress)));
                 });
     }
 

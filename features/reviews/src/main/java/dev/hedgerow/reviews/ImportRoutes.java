@@ -156,13 +156,15 @@ final class ImportRoutes {
                 body.files().orElse(Map.of()).values().stream()
                         .anyMatch(each -> dialect(Optional.of(each)).isForCsv());
         return folder.format()
-                .filter(format -> !(isCsv && format.canBeTable()) || isSeparated(format, body, folder))
+                .filter(format ->
+                        !(isCsv && format.canBeTable()) || isSeparated(format, body, folder))
                 .map(format -> proposedGraph(principal, format, body, folder, progress))
                 .orElseGet(() -> proposedTables(principal, body, folder, progress));
     }
 
     /** Whether the files are edge lists, and the choices name only their separators. */
-    private static boolean isSeparated(GraphFormat format, ImportChoices body, ImportFolder folder) {
+    private static boolean isSeparated(
+            GraphFormat format, ImportChoices body, ImportFolder folder) {
         return format.takesSeparator(folder.use(folder::paths))
                 && body.files().orElse(Map.of()).values().stream()
                         .allMatch(each ->
@@ -171,7 +173,8 @@ final class ImportRoutes {
                                         .equals(Optional.of(each)));
     }
 
-    private static Optional<Character> separator(Path file, ImportChoices body, ImportFolder folder) {
+    private static Optional<Character> separator(
+            Path file, ImportChoices body, ImportFolder folder) {
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
         String name = String.valueOf(file.getFileName());
         return dialect(
@@ -204,7 +207,11 @@ final class ImportRoutes {
                                         rows,
                                         progress,
                                         folder::isCancelled)
-                                : format.read(files, file -> separator(file, body, folder), rows, progress));
+                                : format.read(
+                                        files,
+                                        file -> separator(file, body, folder),
+                                        rows,
+                                        progress));
         if (read.nodes() == 0 && Schemas.print(read.schema()).equals(Schemas.OPEN)) {
             throw HedgerowException.of(
                     Failure.ROWS_INVALID,

@@ -94,7 +94,10 @@ class ParquetTest {
 
         assertThatThrownBy(() -> rows(content, ResourceAccount.upTo(1 << 20)))
                 .hasMessageContainingAll(
-                        "a.parquet", "column 'body' needs 2 MiB", "row_group_size", "HEDGEROW_HEAP");
+                        "a.parquet",
+                        "column 'body' needs 2 MiB",
+                        "row_group_size",
+                        "HEDGEROW_HEAP");
     }
 
     @Test

@@ -34,7 +34,8 @@ public record Commit(
      * A commit with all its changes.
      *
      * @param changes every changed node and edge once, nodes before edges
-     * @param complete false for a commit with more than {@link #LISTED_MAX} changes, or with rows of more than a fortieth of the heap. It lists none.
+     * @param complete false for a commit with more than {@link #LISTED_MAX} changes, or with rows
+     *     of more than a fortieth of the heap. It lists none.
      */
     public record Changes(Commit commit, List<Change> changes, boolean complete) {
         /** The maximum number of listed changes of a commit. */

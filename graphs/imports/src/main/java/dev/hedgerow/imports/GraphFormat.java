@@ -221,7 +221,10 @@ public enum GraphFormat {
         try (var sink = new GraphSink(folder)) {
             Objects.requireNonNull(reader, "a script must be run")
                     .accept(
-                            files.stream().map(file -> new GraphFile(file, separators.apply(file), progress)).toList(),
+                            files.stream()
+                                    .map(file ->
+                                            new GraphFile(file, separators.apply(file), progress))
+                                    .toList(),
                             sink);
             return sink.finish(title, progress);
         } catch (IOException e) {

@@ -93,7 +93,8 @@ final class GraphFormatTest {
 
     private GraphRows read(GraphFormat format, List<Path> files) {
         return ResourceAccount.upTo(8 << 20)
-                .bind(() -> format.read(files, _ -> Optional.empty(), folder, InputFile.Progress.NONE));
+                .bind(() ->
+                        format.read(files, _ -> Optional.empty(), folder, InputFile.Progress.NONE));
     }
 
     /** A line for each node, and one for each relationship with its ends. */
@@ -224,7 +225,10 @@ final class GraphFormatTest {
         assertThat(
                         text(
                                 GraphFormat.EDGE_LIST.read(
-                                        files, _ -> Optional.of(';'), folder, InputFile.Progress.NONE)))
+                                        files,
+                                        _ -> Optional.of(';'),
+                                        folder,
+                                        InputFile.Progress.NONE)))
                 .endsWith("[Node]{id=New York} -EDGE{km=1}-> [Node]{id=Ulm, Donau}\n");
     }
 
@@ -248,9 +252,11 @@ final class GraphFormatTest {
                         "<graphml><key id='t' for='node' attr.name='t' attr.type='string'>%s</key><graph>%s</graph></graphml>"
                                 .formatted(fallback, nodes));
 
-        assertThatThrownBy(() -> new ConvertedBytes(1 << 20).bind(() -> read(GraphFormat.GEXF, gexf)))
+        assertThatThrownBy(
+                        () -> new ConvertedBytes(1 << 20).bind(() -> read(GraphFormat.GEXF, gexf)))
                 .hasMessageContaining("more than 1 MiB of rows");
-        List<InputFile> tables = List.of(InputFile.parse(graphMl.toString(), List.of(), InputFile.Progress.NONE));
+        List<InputFile> tables =
+                List.of(InputFile.parse(graphMl.toString(), List.of(), InputFile.Progress.NONE));
         assertThatThrownBy(() ->
                         new ConvertedBytes(1 << 20)
                                 .bind(() -> Proposal.of(tables, ImportOptions.DEFAULT, folder)))

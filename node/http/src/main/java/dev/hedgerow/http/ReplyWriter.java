@@ -20,8 +20,6 @@ import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.util.ByteArrayBuilder;
 
 /** Writes one response. A failure after its start becomes its last line or event. */
 final class ReplyWriter {

@@ -87,7 +87,8 @@ record GraphFileImport(ImportContext context, List<Path> files, Optional<String>
             }
             var separators = new HashMap<String, String>();
             for (Path file : files) {
-                separator.ifPresent(each -> separators.put(String.valueOf(file.getFileName()), each));
+                separator.ifPresent(
+                        each -> separators.put(String.valueOf(file.getFileName()), each));
             }
             return upload.propose(separators, progress -> show("reading", progress));
         }

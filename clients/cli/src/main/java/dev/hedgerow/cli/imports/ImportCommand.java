@@ -106,7 +106,8 @@ public final class ImportCommand {
         boolean exists = exists(graphAddress);
         database.requireFor(files.getFirst());
         boolean hasOptions = Stream.of(repeated, mark, nulls).anyMatch(Objects::nonNull);
-        hasOptions |= sync || missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
+        hasOptions |=
+                sync || missing != MissingNodes.CREATE || fileOptions.isGivenBesidesSeparator();
         if (files.stream().anyMatch(ImportCommand::isDatabase)) {
             return copy(graphAddress, files, database, exists, hasOptions || fileOptions.isGiven());
         }
@@ -119,7 +120,12 @@ public final class ImportCommand {
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             Optional<GraphFormat> format = fileOptions.format(inputs);
             return format.isPresent()
-                    ? graph(of.apply(inputs), format.get(), exists, hasOptions, Optional.ofNullable(fileOptions.separator))
+                    ? graph(
+                            of.apply(inputs),
+                            format.get(),
+                            exists,
+                            hasOptions,
+                            Optional.ofNullable(fileOptions.separator))
                     : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());
         }
     }
@@ -132,7 +138,11 @@ public final class ImportCommand {
     }
 
     private static int graph(
-            ImportContext context, GraphFormat format, boolean exists, boolean hasOptions, Optional<String> separator)
+            ImportContext context,
+            GraphFormat format,
+            boolean exists,
+            boolean hasOptions,
+            Optional<String> separator)
             throws IOException {
         List<Path> paths = context.files().stream().map(InputFile::path).toList();
 

@@ -34,7 +34,9 @@ final class ProposalText {
                 proposal.problems().stream()
                         .filter(problem -> problem.kind() == RowProblem.Kind.CREATED_NODE)
                         .map(RowProblem::type)
-                        .filter(type -> proposal.tables().stream().noneMatch(each -> each.type().equals(type)))
+                        .filter(type ->
+                                proposal.tables().stream()
+                                        .noneMatch(each -> each.type().equals(type)))
                         .collect(Collectors.toSet());
         references(proposal.tables(), implied);
         notes(proposal, implied);
@@ -142,7 +144,8 @@ final class ProposalText {
         }
         proposal.unused().forEach(file -> notes.add(file + ": left out, it has no rows"));
         for (RowProblem problem : proposal.problems()) {
-            if (problem.kind() != RowProblem.Kind.CREATED_NODE || !implied.contains(problem.type())) {
+            if (problem.kind() != RowProblem.Kind.CREATED_NODE
+                    || !implied.contains(problem.type())) {
                 notes.add(text(problem));
             }
         }

@@ -1,6 +1,5 @@
 package dev.hedgerow.cypher.apoc;
 
-import dev.hedgerow.kernel.HeapSize;
 import static dev.hedgerow.cypher.apoc.ApocListFunctions.elements;
 import static dev.hedgerow.cypher.function.Arguments.list;
 import static dev.hedgerow.cypher.function.Arguments.map;
@@ -19,6 +18,7 @@ import dev.hedgerow.cypher.value.ListValue;
 import dev.hedgerow.cypher.value.MapValue;
 import dev.hedgerow.cypher.value.Properties;
 import dev.hedgerow.cypher.value.ValueFormat;
+import dev.hedgerow.kernel.HeapSize;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -316,8 +316,7 @@ final class ApocMapFunctions {
                 String key = key(value);
                 bytes += groups.containsKey(key) ? 0 : HeapSize.of(key);
                 context.budget().admit(bytes);
-                groups.computeIfAbsent(key, _ -> new ListValue())
-                        .append(each, context.budget());
+                groups.computeIfAbsent(key, _ -> new ListValue()).append(each, context.budget());
             }
         }
         return groups;

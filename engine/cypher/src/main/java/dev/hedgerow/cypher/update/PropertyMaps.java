@@ -54,7 +54,10 @@ public final class PropertyMaps {
                 .countReplaced(
                         replace
                                 ? properties.values()
-                                : assigned.keySet().stream().map(properties::get).filter(Objects::nonNull).toList());
+                                : assigned.keySet().stream()
+                                        .map(properties::get)
+                                        .filter(Objects::nonNull)
+                                        .toList());
         int count = properties.size();
         if (replace) {
             properties.keySet().retainAll(assigned.keySet());

@@ -32,7 +32,10 @@ public final class MapValue extends LinkedHashMap<String, @Nullable Object> impl
     public void put(String key, @Nullable Object value, Budget budget) {
         Object element = Container.element(value, budget);
         put(key, element);
-        bytes += ValueSizes.ENTRY + ValueSizes.of(element) + (key.length() > ValueSizes.ENTRY ? key.length() : 0);
+        bytes +=
+                ValueSizes.ENTRY
+                        + ValueSizes.of(element)
+                        + (key.length() > ValueSizes.ENTRY ? key.length() : 0);
         budget.admit(bytes);
         depth = Math.max(depth, Container.depthAround(element));
     }

@@ -1,7 +1,5 @@
 package dev.hedgerow.query.compare;
 
-import java.util.Objects;
-import java.util.function.Supplier;
 import dev.hedgerow.cypher.NodeValue;
 import dev.hedgerow.cypher.PathValue;
 import dev.hedgerow.cypher.RelationshipValue;
@@ -11,6 +9,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,8 @@ record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values
      */
     private record Entity(String id, Supplier<Map<String, Object>> content, int hash) {
         static Entity of(String id, Supplier<Map<String, Object>> stored, boolean whole) {
-            Supplier<Map<String, Object>> content = whole ? () -> properties(stored.get()) : Map::of;
+            Supplier<Map<String, Object>> content =
+                    whole ? () -> properties(stored.get()) : Map::of;
             return new Entity(id, content, Objects.hash(id, content.get()));
         }
 
@@ -69,10 +70,8 @@ record RowContent(List<@Nullable Object> identity, List<@Nullable Object> values
 
     private static @Nullable Object value(@Nullable Object value, boolean whole) {
         return switch (value) {
-            case NodeValue node ->
-                    Entity.of(node.id(), node::properties, whole);
-            case RelationshipValue edge ->
-                    Entity.of(edge.id(), edge::properties, whole);
+            case NodeValue node -> Entity.of(node.id(), node::properties, whole);
+            case RelationshipValue edge -> Entity.of(edge.id(), edge::properties, whole);
             case PathValue path ->
                     List.of(list(path.nodes(), whole), list(path.relationships(), whole));
             case List<?> list -> list(list, whole);

@@ -1,6 +1,5 @@
 package dev.hedgerow.graph.branch;
 
-import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Commit.NodeChange;
@@ -10,6 +9,7 @@ import dev.hedgerow.graph.merge.VersionVector;
 import dev.hedgerow.graph.storage.BranchRecord;
 import dev.hedgerow.graph.storage.GraphContext;
 import dev.hedgerow.graph.storage.ResolvedView;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.write.KeyParser;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;

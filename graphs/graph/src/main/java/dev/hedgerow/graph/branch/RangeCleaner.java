@@ -1,14 +1,12 @@
 package dev.hedgerow.graph.branch;
 
-import java.util.ArrayList;
-import java.util.Iterator;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
-import dev.hedgerow.store.Reader.Direction;
 import dev.hedgerow.store.Reader.Entry;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
-import java.util.List;
+import java.util.ArrayList;
+import java.util.Iterator;
 
 /** Deletes unreachable rows in small transactions that can be repeated. */
 public final class RangeCleaner {

@@ -1,10 +1,10 @@
 package dev.hedgerow.graph.storage;
 
-import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Edge;
 import dev.hedgerow.graph.Node;
 import dev.hedgerow.kernel.FloatList;
+import dev.hedgerow.kernel.HeapSize;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.schema.Blob;
 import dev.hedgerow.schema.Json;
@@ -14,7 +14,10 @@ import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates the size of rows. Long texts and lists count as they are in the heap, because that can be many times their stored size. */
+/**
+ * Estimates the size of rows. Long texts and lists count as they are in the heap, because that can
+ * be many times their stored size.
+ */
 public final class Sizes {
     private static final int SMALL = 10;
     private static final int LONG = 256;

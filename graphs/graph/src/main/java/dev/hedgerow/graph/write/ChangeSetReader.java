@@ -1,7 +1,5 @@
 package dev.hedgerow.graph.write;
 
-import dev.hedgerow.graph.storage.Sizes;
-import java.util.function.LongConsumer;
 import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.storage.BranchOverlay;
 import dev.hedgerow.graph.storage.GraphKeys;
@@ -9,6 +7,7 @@ import dev.hedgerow.graph.storage.Ref;
 import dev.hedgerow.graph.storage.Ref.EdgeRef;
 import dev.hedgerow.graph.storage.Ref.NodeRef;
 import dev.hedgerow.graph.storage.RowMapper;
+import dev.hedgerow.graph.storage.Sizes;
 import dev.hedgerow.graph.storage.TypeRowCodec;
 import dev.hedgerow.graph.write.ChangeSet.StagedEntity;
 import dev.hedgerow.kernel.CommitTimestamp;
@@ -20,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 
 /**
  * Reads the branch with the change set applied. Each node and edge is read from the store at most

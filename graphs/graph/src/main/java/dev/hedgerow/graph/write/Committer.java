@@ -1,7 +1,5 @@
 package dev.hedgerow.graph.write;
 
-import dev.hedgerow.kernel.ResourceAccount;
-import java.util.function.LongConsumer;
 import dev.hedgerow.graph.Counts;
 import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.graph.WriteOutcome.Committed;
@@ -22,6 +20,7 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.store.Store.Outcome;
 import dev.hedgerow.store.Transaction;
 import dev.hedgerow.store.TransactionOptions;
@@ -33,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,8 +161,8 @@ public final class Committer {
                     }
                     endPause(tx, branch, pause);
                     try (var memory = new ReadMemory()) {
- return attempt(tx, branch, request, typed, memory);
-}
+                        return attempt(tx, branch, request, typed, memory);
+                    }
                 };
         var options = graphContext.options(request.idempotencyKey()).withTimeout(request.timeout());
         try {
@@ -212,7 +212,11 @@ public final class Committer {
     }
 
     private Result attempt(
-            Transaction tx, BranchRecord branch, CommitRequest request, TypedRows typed, LongConsumer memory) {
+            Transaction tx,
+            BranchRecord branch,
+            CommitRequest request,
+            TypedRows typed,
+            LongConsumer memory) {
         if (branch.schemaVersion() != typed.rows().schema().version()) {
             throw new SchemaChanged(branch.schemaVersion());
         }

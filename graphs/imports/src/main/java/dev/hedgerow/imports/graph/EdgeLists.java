@@ -106,7 +106,8 @@ public final class EdgeLists {
         if (width > 2 && !NUMBER.matcher(fields.get(2)).matches()) {
             if (separator.isEmpty()) {
                 throw new IllegalArgumentException(
-                        "the third field, '%.40s', is no weight%s".formatted(fields.get(2), ADVICE));
+                        "the third field, '%.40s', is no weight%s"
+                                .formatted(fields.get(2), ADVICE));
             }
             sink.note(
                     "The third field of %s becomes 'weight', but is not always a number. To name the fields, use --columns."
