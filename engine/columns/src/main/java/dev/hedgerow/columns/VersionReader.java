@@ -71,6 +71,9 @@ final class VersionReader {
     /** With room for less than the chunks of a row, each row would decode all of them again. */
     private static final long CACHE_BYTES_MIN = 512 << 10;
 
+    /** However small the budget is, the heap has room for so much of a version in a file. */
+    private static final long RESIDENT_BYTES_MIN = 4 << 20;
+
     private final long budget;
     private final SearchIndexes search;
     private final BuildMemory memory;
@@ -286,7 +289,7 @@ final class VersionReader {
         long begun = target.environment().clock().nanos();
         Tables tables;
         try (ChunkTarget chunks = target(() -> target.folder().create(graph.id()))) {
-            tables = Layouts.build(view, chunks, bytes -> refuseAbove(graph, bytes));
+            tables = Layouts.build(view, chunks, bytes -> refuseResident(graph, bytes));
             if (chunks.hasFile()) {
                 return inFile(graph, lineage, tables, chunks.file());
             }
@@ -296,6 +299,13 @@ final class VersionReader {
             target.checkpoints().start(graph, version);
         }
         return version;
+    }
+
+    /** Keys, dictionaries and label sets cannot move to a file. */
+    private void refuseResident(Graph graph, long bytes) {
+        if (bytes > RESIDENT_BYTES_MIN) {
+            refuseAbove(graph, bytes);
+        }
     }
 
     private void refuseAbove(Graph graph, long needed) {
@@ -313,7 +323,7 @@ final class VersionReader {
     private GraphVersion inFile(
             Graph graph, Commit.Lineage lineage, Tables tables, ChunkFile file) {
         Tables stored = tables.in(file);
-        refuseAbove(graph, stored.bytes());
+        refuseResident(graph, stored.bytes());
         if (files != null) {
             files.folder()
                     .save(

@@ -119,13 +119,9 @@ public final class ImportCommand {
             Function<List<InputFile>, ImportContext> of =
                     given -> new ImportContext(session, graphAddress, given, rules, bar);
             Optional<GraphFormat> format = fileOptions.format(inputs);
+            var separator = Optional.ofNullable(fileOptions.separator);
             return format.isPresent()
-                    ? graph(
-                            of.apply(inputs),
-                            format.get(),
-                            exists,
-                            hasOptions,
-                            Optional.ofNullable(fileOptions.separator))
+                    ? graph(of.apply(inputs), format.get(), exists, hasOptions, separator)
                     : tables(of.apply(fileOptions.apply(inputs)), exists, folder.path());
         }
     }
