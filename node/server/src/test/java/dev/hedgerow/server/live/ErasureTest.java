@@ -138,8 +138,8 @@ final class ErasureTest {
             JsonNode report = report(server, erase(server));
 
             assertErased(server, commit);
-            // the fifth is that of the deleted branch, which the compaction can have discarded
-            assertThat(report.at("/removed/row versions").asInt()).isBetween(4, 5);
+            // the compaction has already discarded the version of the deleted branch
+            assertThat(report.at("/removed/row versions").asInt()).isEqualTo(4);
             assertThat(report.at("/remaining/0/detail").asString())
                     .startsWith(folder.resolve("backup").toString());
             assertThat(server.get(GRAPH + "/commits").json().at("/commits/0/message").asString())
