@@ -8,6 +8,7 @@ import dev.hedgerow.graph.WriteOutcome.Committed;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.transaction.Workspace;
 import java.util.List;
 import java.util.Map;
@@ -178,13 +179,13 @@ final class Batches implements PreparedQuery.Transactions {
      */
     private WriteAccess.Author author(String branch) {
         WriteAccess.Author author = access.allow(branch);
-        return call.isOfSession() || committed.isEmpty()
+        return !call.has(Behavior.CLIENT_KEYS) || committed.isEmpty()
                 ? author
                 : new WriteAccess.Author(author.actor(), author.message(), Optional.empty());
     }
 
     private void add(Committed next) {
-        if (next.replayed() && !call.isOfSession()) {
+        if (next.replayed() && call.has(Behavior.CLIENT_KEYS)) {
             throw HedgerowException.of(
                     Failure.TOKEN_REUSED,
                     "An earlier request with this idempotency key has committed at least one batch. The log of the branch shows how far it got.");

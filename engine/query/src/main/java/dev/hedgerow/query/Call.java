@@ -6,10 +6,12 @@ import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.admission.WriteTurns;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A request with its deadline, the way to cancel it, and its measurements. */
 record Call(
@@ -20,18 +22,20 @@ record Call(
         SlowQueryLog.Entry log,
         ResourceAccount account) {
     /**
-     * What ends a call early.
+     * What the parts of a call share.
      *
-     * @param session the {@link GraphTransaction} whose statement it is
+     * @param listed the entry of its {@link GraphTransaction}; if empty, the call is listed by
+     *     itself
      */
     record Control(
             Deadline deadline,
             Cancellation cancellation,
             WorkScheduler.Job job,
-            Optional<RunningQueries.Entry> session) {}
+            Optional<RunningQueries.Entry> listed,
+            Set<Behavior> behaviors) {}
 
-    boolean isOfSession() {
-        return control.session().isPresent();
+    boolean has(Behavior behavior) {
+        return control.behaviors().contains(behavior);
     }
 
     Call with(ResourceAccount admitted) {
@@ -50,11 +54,7 @@ record Call(
         return new WriteTurns.WaitLimit(deadline(), cancellation()::isRequested);
     }
 
-    /**
-     * A session gets the plan of {@code EXPLAIN} and {@code PROFILE} beside the rows, not instead
-     * of them.
-     */
     List<String> columns(PreparedQuery query) {
-        return isOfSession() ? query.resultColumns() : query.columns();
+        return has(Behavior.PLAN_AS_ROWS) ? query.columns() : query.resultColumns();
     }
 }

@@ -18,11 +18,12 @@ import dev.hedgerow.query.transaction.Workspace;
 import dev.hedgerow.schema.Schema;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction of a session on one branch, commit or time. Its statements see its own changes,
- * which become one commit. One thread uses it. After a failure or a commit, it can only be closed.
+ * A transaction on one branch, commit or time. Its statements see its own changes, which become one
+ * commit. One thread uses it. After a failure or a commit, it can only be closed.
  *
  * <p>At read committed, each statement sees the commits before it, and until the first write that
  * is what readers of the branch see: its release, if it has one. A statement that writes waits for
@@ -41,7 +42,7 @@ public final class GraphTransaction implements AutoCloseable {
     private final ViewAddress at;
     private final Options options;
     private final WorkScheduler.Job job;
-    private final RunningQueries.Entry entry;
+    private final Optional<RunningQueries.Entry> entry;
     private @Nullable Workspace workspace;
     private @Nullable Schema pending;
     private Optional<CommitTimestamp> committed = Optional.empty();
@@ -55,6 +56,36 @@ public final class GraphTransaction implements AutoCloseable {
         READ_ONLY
     }
 
+    /** Where a request over HTTP differs from a statement of a session, which has none of these. */
+    public enum Behavior {
+        /**
+         * The client has chosen the idempotency key, so a repeated request gets the first commit.
+         * Otherwise the key only lets the transaction look up an unknown outcome.
+         */
+        CLIENT_KEYS,
+
+        /**
+         * A statement fails with BEHIND if readers do not see its {@code minCommit}. Otherwise it
+         * reads the head, because a session's bookmark can be of a deleted branch with the same
+         * name.
+         */
+        FAILS_IF_BEHIND,
+
+        /**
+         * {@code EXPLAIN} and {@code PROFILE} return the plan instead of the rows, not beside them.
+         */
+        PLAN_AS_ROWS,
+
+        /**
+         * The statement is in {@link RunningQueries} only while it runs, under the id of its
+         * request. So the rows of a read can be fetched after the transaction is closed, or never.
+         */
+        LISTED_WHILE_RUNNING;
+
+        /** The behaviors of a request over HTTP, and of the node's own queries. */
+        public static final Set<Behavior> OF_REQUEST = Set.of(values());
+    }
+
     /**
      * The settings of a transaction.
      *
@@ -66,7 +97,29 @@ public final class GraphTransaction implements AutoCloseable {
             boolean isSerializable,
             String owner,
             Cancellation cancellation,
-            Dbms dbms) {}
+            Dbms dbms,
+            Set<Behavior> behaviors) {
+        /** The settings of a session's transaction. */
+        public Options(
+                Kind kind,
+                boolean isSerializable,
+                String owner,
+                Cancellation cancellation,
+                Dbms dbms) {
+            this(kind, isSerializable, owner, cancellation, dbms, Set.of());
+        }
+
+        /** The settings of a serializable transaction that consists of one request. */
+        public static Options of(QueryRequest request) {
+            return new Options(
+                    Kind.AUTO_COMMIT,
+                    true,
+                    request.owner(),
+                    new Cancellation(),
+                    request.dbms(),
+                    Behavior.OF_REQUEST);
+        }
+    }
 
     GraphTransaction(QueryExecutor executor, Graph graph, ViewAddress at, Options options) {
         this.executor = executor;
@@ -75,13 +128,68 @@ public final class GraphTransaction implements AutoCloseable {
         this.options = options;
         this.job = new WorkScheduler.Job(options.owner());
         this.entry =
-                executor.running()
-                        .open(
-                                Optional.empty(),
-                                graph,
-                                job,
-                                options.dbms().user(),
-                                options.cancellation());
+                options.behaviors().contains(Behavior.LISTED_WHILE_RUNNING)
+                        ? Optional.empty()
+                        : Optional.of(
+                                executor.running()
+                                        .open(
+                                                Optional.empty(),
+                                                graph,
+                                                job,
+                                                options.dbms().user(),
+                                                options.cancellation()));
+    }
+
+    private Call call(QueryRequest request) {
+        var control =
+                new Call.Control(
+                        executor.deadline(request),
+                        options.cancellation(),
+                        job,
+                        entry,
+                        options.behaviors());
+        return executor.call(
+                graph, at, request.chargedTo(options.owner()).from(options.dbms()), control);
+    }
+
+    /**
+     * Runs the statement of an auto-commit transaction to its end, and buffers its rows within the
+     * limits of the request. A read needs one admission, where {@link #run} needs two. A
+     * {@linkplain QueryAnswer#command command} is left to the caller.
+     *
+     * @param access decides about changes, which always begin at the head of the branch
+     * @throws HedgerowException those of {@link Queries#run}; FORBIDDEN; ROWS_INVALID;
+     *     TRANSACTION_CONFLICT
+     */
+    public QueryAnswer answer(QueryRequest request, WriteAccess access) {
+        if (options.kind() != Kind.AUTO_COMMIT) {
+            throw new IllegalStateException("only an auto-commit transaction buffers its result");
+        }
+        return noted(
+                executor.tracked(
+                        call(request),
+                        access,
+                        (call, allowed) -> {
+                            QueryExecutor.Read read = executor.admitted(call, executor::read);
+                            QueryAnswer answer =
+                                    read.answer()
+                                            .orElseGet(() ->
+                                                    new Update(
+                                                                    executor,
+                                                                    call,
+                                                                    workspace(Update.branch(call)),
+                                                                    allowed)
+                                                            .autoCommit(read.query())
+                                                            .answer());
+                            call.log().ended(answer);
+                            return answer;
+                        }));
+    }
+
+    /** Remembers the commit of a statement. */
+    private QueryAnswer noted(QueryAnswer answer) {
+        committed = answer.committed().map(WriteOutcome.Committed::commit).or(() -> committed);
+        return answer;
     }
 
     /**
@@ -89,28 +197,20 @@ public final class GraphTransaction implements AutoCloseable {
      * reads runs when its rows are asked for, on the version of this call. A {@linkplain
      * QueryStream#command command} is left to the caller.
      *
-     * @param request with a {@code minCommit} that a release hides, it reads the head
-     * @throws HedgerowException those of {@link Queries#run}; LOCKED after a minute's wait for a
-     *     lock
+     * @throws HedgerowException those of {@link #answer}; LOCKED after a minute's wait for a lock
      */
     public QueryStream run(QueryRequest request, WriteAccess access) {
-        Call call =
-                executor.call(
-                        graph,
-                        at,
-                        request.chargedTo(options.owner()).from(options.dbms()),
-                        options.cancellation(),
-                        job,
-                        Optional.of(entry));
+        Call call = call(request);
         QueryExecutor.Plan plan =
                 executor.admitAndPlan(call, each -> withPending(version(each), each.account()));
         PreparedQuery query = plan.query();
         Optional<SchemaRule.Command> command = query.command(request.parameters());
         if (command.isPresent()) {
-            return QueryStream.of(plan, command);
+            return QueryStream.of(plan, command.get());
         }
         boolean recordsReads = isSerializable() && !onlyReads() && options.kind() == Kind.EXPLICIT;
         if (!query.isUpdate() && !recordsReads) {
+            QueryExecutor.requireCommit(plan.version(), call);
             return executor.stream(call, plan);
         }
         if (options.kind() != Kind.AUTO_COMMIT && query.commitsApart() && workspace == null) {
@@ -142,8 +242,7 @@ public final class GraphTransaction implements AutoCloseable {
                             tracked.log().ended(last.answer());
                             return last;
                         });
-        committed =
-                result.answer().committed().map(WriteOutcome.Committed::commit).or(() -> committed);
+        var _ = noted(result.answer());
         return result;
     }
 
@@ -187,7 +286,9 @@ public final class GraphTransaction implements AutoCloseable {
         GraphVersion released = executor.version(call);
         return call.request()
                         .minCommit()
-                        .filter(wanted -> wanted.isAfter(released.commit()))
+                        .filter(wanted ->
+                                wanted.isAfter(released.commit())
+                                        && !call.has(Behavior.FAILS_IF_BEHIND))
                         .isPresent()
                 ? executor.version(call, at)
                 : released;
@@ -226,7 +327,7 @@ public final class GraphTransaction implements AutoCloseable {
     /** Drops the changes that are not committed, and returns all locks. */
     @Override
     public void close() {
-        entry.end();
+        entry.ifPresent(RunningQueries.Entry::end);
         if (workspace != null) {
             workspace.close();
             workspace = null;

@@ -222,24 +222,18 @@ public final class Queries {
         versions.dropAllBut(id -> graphs.find(id).isPresent());
     }
 
-    /** Runs a query that only reads. */
-    public QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request) {
-        return run(graph, at, request, WriteAccess.NONE);
-    }
-
     /**
-     * Runs a query. One that changes the graph runs on a private version of the branch, which is
-     * then written as one commit. It is serializable: it waits for the locks of other transactions,
-     * and runs again if a commit has changed what it read.
+     * Runs a query of the node itself, which only reads. The queries of callers run in a
+     * {@linkplain #begin transaction}.
      *
      * @param at the branch, commit or time to read; a branch with a release is read at its commit
-     * @param access decides about changes, which always begin at the newest commit of a branch
-     * @throws HedgerowException CYPHER_INVALID; BEHIND when the result cannot contain the wanted
-     *     commit; DEADLINE_EXCEEDED; CANCELLED; LIMIT_EXCEEDED; ROWS_INVALID; TRANSACTION_CONFLICT;
-     *     those of {@link GraphVersions#get}
+     * @throws HedgerowException CYPHER_INVALID; BEHIND if the result cannot contain the {@code
+     *     minCommit}; DEADLINE_EXCEEDED; CANCELLED; OVERLOADED; those of {@link GraphVersions#get}
      */
-    public QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
-        return executor.run(graph, at, request, access);
+    public QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request) {
+        try (var transaction = begin(graph, at, GraphTransaction.Options.of(request))) {
+            return transaction.answer(request, WriteAccess.NONE);
+        }
     }
 
     /**
@@ -281,7 +275,7 @@ public final class Queries {
         return executor.transactions().retries().queued();
     }
 
-    /** Begins a transaction of a session. The caller closes it. */
+    /** Begins a transaction. The caller closes it. */
     public GraphTransaction begin(Graph graph, ViewAddress at, GraphTransaction.Options options) {
         return new GraphTransaction(executor, graph, at, options);
     }
@@ -296,15 +290,6 @@ public final class Queries {
 
     public Transactions transactions() {
         return executor.transactions().locks().statistics();
-    }
-
-    /**
-     * Prepares a query whose rows are sent while it runs, so that any result needs little memory.
-     *
-     * @return empty for a query that changes the graph
-     */
-    public Optional<QueryStream> stream(Graph graph, ViewAddress at, QueryRequest request) {
-        return executor.stream(graph, at, request);
     }
 
     /** Finds problems in the text of a query, without running it. */

@@ -19,6 +19,7 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.admission.WorkScheduler;
 import dev.hedgerow.query.compare.CountedRows;
@@ -88,21 +89,23 @@ final class QueryExecutor {
 
     private Call call(Graph graph, ViewAddress at, QueryRequest request) {
         var job = new WorkScheduler.Job(request.owner());
-        return call(graph, at, request, new Cancellation(), job, Optional.empty());
-    }
-
-    Call call(
-            Graph graph,
-            ViewAddress at,
-            QueryRequest request,
-            Cancellation cancellation,
-            WorkScheduler.Job job,
-            Optional<RunningQueries.Entry> session) {
         var control =
                 new Call.Control(
-                        clock.deadline(request.limits().timeout()), cancellation, job, session);
+                        deadline(request),
+                        new Cancellation(),
+                        job,
+                        Optional.empty(),
+                        Behavior.OF_REQUEST);
+        return call(graph, at, request, control);
+    }
+
+    Call call(Graph graph, ViewAddress at, QueryRequest request, Call.Control control) {
         return new Call(
                 graph, at, request, control, log.begin(graph, request), ResourceAccount.UNLIMITED);
+    }
+
+    Deadline deadline(QueryRequest request) {
+        return clock.deadline(request.limits().timeout());
     }
 
     /** Runs work as a running query, and adds it to the statistics. */
@@ -133,25 +136,15 @@ final class QueryExecutor {
         }
     }
 
-    QueryAnswer run(Graph graph, ViewAddress at, QueryRequest request, WriteAccess access) {
-        return tracked(
-                call(graph, at, request),
-                access,
-                (call, allowed) -> {
-                    Read read = admitted(call, this::read);
-                    QueryAnswer answer =
-                            read.answer().orElseGet(() -> update(call, read.query(), allowed));
-                    call.log().ended(answer);
-                    return answer;
-                });
-    }
-
     /**
-     * @param answer empty for a query that changes the graph
+     * The outcome of {@link #read}.
+     *
+     * @param answer empty for a query that changes rows
      */
-    private record Read(PreparedQuery query, Optional<QueryAnswer> answer) {}
+    record Read(PreparedQuery query, Optional<QueryAnswer> answer) {}
 
-    private Read read(Call call) {
+    /** Plans a statement, and runs it in the same slot if it only reads. */
+    Read read(Call call) {
         GraphVersion version = version(call);
         try {
             return read(call, version);
@@ -176,13 +169,6 @@ final class QueryExecutor {
         double milliseconds = (clock.nanos() - begun) / 1e6;
         return new Read(
                 query, Optional.of(QueryAnswer.of(version, call, query, rows, milliseconds)));
-    }
-
-    private QueryAnswer update(Call call, PreparedQuery query, WriteAccess access) {
-        try (Workspace own =
-                workspace(call.graph(), Update.branch(call), true, call.control().job())) {
-            return new Update(this, call, own, access).autoCommit(query).answer();
-        }
     }
 
     Workspace workspace(Graph graph, String branch, boolean isSerializable, WorkScheduler.Job job) {
@@ -309,13 +295,11 @@ final class QueryExecutor {
                 "A merge changes a branch, and '%s' is none.".formatted(call.at()));
     }
 
-    /**
-     * A session's bookmark can be of a deleted branch with the same name, and the head is all that
-     * it can get.
-     */
     static void requireCommit(GraphVersion version, Call call) {
         Optional<CommitTimestamp> wanted = call.request().minCommit();
-        if (!call.isOfSession() && wanted.isPresent() && wanted.get().isAfter(version.commit())) {
+        if (call.has(Behavior.FAILS_IF_BEHIND)
+                && wanted.isPresent()
+                && wanted.get().isAfter(version.commit())) {
             throw HedgerowException.of(
                     Failure.BEHIND,
                     "Readers see the commit %s, not yet %s. Is a release pinned?"
@@ -416,7 +400,8 @@ final class QueryExecutor {
 
     PreparedQuery.Summary execute(
             Call call, PreparedQuery query, GraphVersion version, GraphData data, RowSink rows) {
-        boolean showsPlan = !call.isOfSession() && (query.isExplained() || query.isProfiled());
+        boolean showsPlan =
+                call.has(Behavior.PLAN_AS_ROWS) && (query.isExplained() || query.isProfiled());
         Runnable release = versions.hold(call.graph().id(), version);
         try {
             call.log().reads(version.commit());
@@ -452,16 +437,6 @@ final class QueryExecutor {
                 scheduler.share(),
                 call.cancellation(),
                 call.account());
-    }
-
-    Optional<QueryStream> stream(Graph graph, ViewAddress at, QueryRequest request) {
-        Call call = call(graph, at, request);
-        Plan plan = admitAndPlan(call, this::version);
-        if (plan.query().isUpdate()) {
-            return Optional.empty();
-        }
-        requireCommit(plan.version(), call);
-        return Optional.of(stream(call, plan));
     }
 
     QueryStream stream(Call call, Plan plan) {

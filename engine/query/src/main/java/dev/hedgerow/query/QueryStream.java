@@ -20,7 +20,7 @@ public final class QueryStream {
     private final GraphVersion version;
     private final List<String> columns;
     private final PreparedQuery query;
-    private final Optional<SchemaRule.Command> command;
+    private final Optional<QueryAnswer> answer;
     private final Execution execution;
 
     /** Runs the query. */
@@ -76,26 +76,26 @@ public final class QueryStream {
     QueryStream(
             QueryExecutor.Plan plan,
             List<String> columns,
-            Optional<SchemaRule.Command> command,
+            Optional<QueryAnswer> answer,
             Execution execution) {
         this.version = plan.version();
         this.query = plan.query();
         this.columns = List.copyOf(columns);
-        this.command = command;
+        this.answer = answer;
         this.execution = execution;
     }
 
-    /** A command, which has no rows. */
-    static QueryStream of(QueryExecutor.Plan plan, Optional<SchemaRule.Command> command) {
+    /** Wraps a command, which has no rows. */
+    static QueryStream of(QueryExecutor.Plan plan, SchemaRule.Command command) {
         return new QueryStream(
                 plan,
                 List.of(),
-                command,
+                Optional.of(QueryAnswer.of(plan.version(), command)),
                 _ -> new Summary(0, false, 0, PreparedQuery.Summary.EMPTY));
     }
 
     /**
-     * A statement that has ended.
+     * Wraps a statement that has ended.
      *
      * @param sent is called after the last row
      */
@@ -104,7 +104,7 @@ public final class QueryStream {
         return new QueryStream(
                 new QueryExecutor.Plan(answer.version(), query),
                 answer.columns(),
-                Optional.empty(),
+                Optional.of(answer),
                 sink -> {
                     var page = new Page();
                     page.rows.addAll(answer.rows());
@@ -118,17 +118,9 @@ public final class QueryStream {
                 });
     }
 
-    /** The same statement with a check before each page, whose exception ends it. */
-    public QueryStream checkedBy(Runnable check) {
-        return new QueryStream(
-                new QueryExecutor.Plan(version, query),
-                columns,
-                command,
-                sink ->
-                        execution.run(page -> {
-                            check.run();
-                            sink.accept(page);
-                        }));
+    /** The whole result of a write or a command; empty for a read, which has not run yet. */
+    public Optional<QueryAnswer> answer() {
+        return answer;
     }
 
     public PreparedQuery.Type type() {
@@ -142,7 +134,7 @@ public final class QueryStream {
 
     /** The command that the caller has to execute. Nothing has run or was authorized. */
     public Optional<SchemaRule.Command> command() {
-        return command;
+        return answer.flatMap(QueryAnswer::command);
     }
 
     /** The names that it reads and the graph lacks. */

@@ -212,7 +212,7 @@ public final class RunningQueries {
         QueryRequest request = call.request();
         Entry entry =
                 call.control()
-                        .session()
+                        .listed()
                         .orElseGet(() ->
                                 open(
                                         request.id(),
@@ -221,7 +221,7 @@ public final class RunningQueries {
                                         request.dbms().user(),
                                         call.cancellation()));
         entry.cypher = request.text();
-        return new Statement(entry, !call.isOfSession());
+        return new Statement(entry, call.control().listed().isEmpty());
     }
 
     /** The transactions of a tenant, the oldest first. */

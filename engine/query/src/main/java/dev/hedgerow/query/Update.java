@@ -8,6 +8,7 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.GraphTransaction.Behavior;
 import dev.hedgerow.query.admission.ResultRows;
 import dev.hedgerow.query.transaction.Draft;
 import dev.hedgerow.query.transaction.Workspace;
@@ -109,12 +110,14 @@ final class Update {
     private Workspace.Signature signature() {
         WriteAccess.Author signer = Objects.requireNonNull(author);
         return new Workspace.Signature(
-                signer, isReplayable(signer) ? text() : call.request().text(), call.isOfSession());
+                signer,
+                isReplayable(signer) ? text() : call.request().text(),
+                !call.has(Behavior.CLIENT_KEYS));
     }
 
     /** Only a client that has chosen the key can send it again. */
     private boolean isReplayable(WriteAccess.Author signer) {
-        return signer.idempotencyKey().isPresent() && !call.isOfSession();
+        return signer.idempotencyKey().isPresent() && call.has(Behavior.CLIENT_KEYS);
     }
 
     /** Tells a query with its parameters from others, for an idempotency key. */

@@ -77,7 +77,7 @@ final class BatchesTest {
     }
 
     private QueryAnswer run(Graph graph, String cypher) {
-        return queries.run(graph, ViewAddress.MAIN, request(cypher), ANN);
+        return QueryFixture.autoCommit(queries, graph, ViewAddress.MAIN, request(cypher), ANN);
     }
 
     private String keys(Graph graph) {
@@ -171,7 +171,8 @@ final class BatchesTest {
         refused(
                 Failure.FORBIDDEN,
                 () ->
-                        queries.run(
+                        QueryFixture.autoCommit(
+                                queries,
                                 graph,
                                 ViewAddress.MAIN,
                                 request(
@@ -190,9 +191,11 @@ final class BatchesTest {
         QueryRequest request =
                 request(
                         "UNWIND [1, 2] AS k CALL (k) { CREATE (:Item {k: k}) } IN TRANSACTIONS OF 1 ROW ON ERROR CONTINUE");
-        var _ = queries.run(graph, ViewAddress.MAIN, request, keyed);
+        var _ = QueryFixture.autoCommit(queries, graph, ViewAddress.MAIN, request, keyed);
 
-        refused(Failure.TOKEN_REUSED, () -> queries.run(graph, ViewAddress.MAIN, request, keyed));
+        refused(
+                Failure.TOKEN_REUSED,
+                () -> QueryFixture.autoCommit(queries, graph, ViewAddress.MAIN, request, keyed));
         assertThat(keys(graph)).isEqualTo("[1, 2]");
     }
 
@@ -242,7 +245,8 @@ final class BatchesTest {
                         "MATCH (i:Item) WITH i.k AS k ORDER BY k CALL (k) { CREATE (:Item {k: k + 10}) } IN TRANSACTIONS OF 1 ROW");
 
         QueryFixture.refused(
-                Failure.WRONG_STATE, () -> queries.run(graph, ViewAddress.MAIN, copy, erasing));
+                Failure.WRONG_STATE,
+                () -> QueryFixture.autoCommit(queries, graph, ViewAddress.MAIN, copy, erasing));
 
         assertThat(keys(graph)).isEqualTo("[1, 11]");
     }

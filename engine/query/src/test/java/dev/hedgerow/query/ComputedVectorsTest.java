@@ -131,7 +131,8 @@ final class ComputedVectorsTest {
                         Map.of(),
                         Optional.empty(),
                         QueryRequest.Limits.INTERACTIVE.withTimeout(Duration.ofMinutes(1)));
-        return queries.run(
+        return QueryFixture.autoCommit(
+                        queries,
                         graph,
                         at,
                         request,

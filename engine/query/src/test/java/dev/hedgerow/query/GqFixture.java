@@ -53,7 +53,8 @@ record GqFixture(QueryFixture node, Graph graph) {
                                 Optional.empty(),
                                 QueryRequest.Limits.INTERACTIVE)
                         .in(Cypher.Language.GQ2);
-        return node.queries.run(
+        return node.QueryFixture.autoCommit(
+                queries,
                 graph,
                 ViewAddress.MAIN,
                 request,

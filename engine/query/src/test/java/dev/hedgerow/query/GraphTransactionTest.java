@@ -494,7 +494,8 @@ class GraphTransactionTest {
                             refused(
                                     Failure.DEADLINE_EXCEEDED,
                                     () ->
-                                            queries.run(
+                                            QueryFixture.autoCommit(
+                                                    queries,
                                                     graph,
                                                     ViewAddress.MAIN,
                                                     new QueryRequest(
@@ -578,7 +579,8 @@ class GraphTransactionTest {
                             continue;
                         }
                         var _ =
-                                queries.run(
+                                QueryFixture.autoCommit(
+                                        queries,
                                         graph,
                                         new ViewAddress.Head("dev"),
                                         request("MATCH (i:Item) SET i.x = i.x + 1"),
@@ -682,13 +684,17 @@ class GraphTransactionTest {
         var dev = new ViewAddress.Head("dev");
         auto("CREATE (:Item {n: 1})");
         var _ = graph.createBranch(CreateBranch.of("dev", "bob"));
-        var _ = queries.run(graph, dev, request("MATCH (i:Item) SET i.n = 100"), ANN);
+        var _ =
+                QueryFixture.autoCommit(
+                        queries, graph, dev, request("MATCH (i:Item) SET i.n = 100"), ANN);
         beforeCommit.set(() -> {
             graph.deleteBranch("dev");
             var _ = graph.createBranch(CreateBranch.of("dev", "bob"));
         });
 
-        var _ = queries.run(graph, dev, request("MATCH (i:Item) CREATE (:Log {n: i.n})"), ANN);
+        var _ =
+                QueryFixture.autoCommit(
+                        queries, graph, dev, request("MATCH (i:Item) CREATE (:Log {n: i.n})"), ANN);
 
         assertThat(queries.run(graph, dev, request("MATCH (l:Log) RETURN l.n")).rows())
                 .hasToString("[[1]]");

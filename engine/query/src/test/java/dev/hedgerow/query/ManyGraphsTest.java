@@ -86,7 +86,9 @@ final class ManyGraphsTest {
 
     private static String rows(Queries queries, Graph graph, String cypher) {
         QueryRequest request = request(cypher, Duration.ofMinutes(1));
-        return queries.run(graph, ViewAddress.MAIN, request, WriteAccess.NONE).rows().toString();
+        return QueryFixture.autoCommit(queries, graph, ViewAddress.MAIN, request, WriteAccess.NONE)
+                .rows()
+                .toString();
     }
 
     @Test
@@ -175,7 +177,8 @@ final class ManyGraphsTest {
         QueryFixture.refused(
                 Failure.DEADLINE_EXCEEDED,
                 () ->
-                        queries.run(
+                        QueryFixture.autoCommit(
+                                queries,
                                 graph,
                                 ViewAddress.MAIN,
                                 request(ENDLESS, Duration.ofMillis(50)),

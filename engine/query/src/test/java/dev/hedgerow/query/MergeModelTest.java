@@ -544,8 +544,12 @@ class MergeModelTest {
             var author = new WriteAccess.Author("ann", "", Optional.empty());
             try {
                 var _ =
-                        queries.run(
-                                graph, new ViewAddress.Head(branch), request(cypher), _ -> author);
+                        QueryFixture.autoCommit(
+                                queries,
+                                graph,
+                                new ViewAddress.Head(branch),
+                                request(cypher),
+                                _ -> author);
             } catch (HedgerowException e) {
                 var refusedState = new Version(-1, head.commit(), List.of(head), rows, schema);
                 assertThat(

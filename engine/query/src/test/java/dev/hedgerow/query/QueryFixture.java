@@ -145,4 +145,16 @@ final class QueryFixture implements AutoCloseable {
     public void close() {
         store.close();
     }
+
+    /** Runs a statement as a request over HTTP does. */
+    static QueryAnswer autoCommit(
+            Queries queries,
+            Graph graph,
+            ViewAddress at,
+            QueryRequest request,
+            WriteAccess access) {
+        try (var transaction = queries.begin(graph, at, GraphTransaction.Options.of(request))) {
+            return transaction.answer(request, access);
+        }
+    }
 }

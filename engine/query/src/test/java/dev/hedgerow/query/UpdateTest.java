@@ -87,7 +87,8 @@ final class UpdateTest {
         var request =
                 new QueryRequest(
                         cypher, Map.of(), Optional.empty(), QueryRequest.Limits.INTERACTIVE);
-        return queries.run(
+        return QueryFixture.autoCommit(
+                queries,
                 graph,
                 at,
                 request,
@@ -375,7 +376,8 @@ final class UpdateTest {
                         QueryRequest.Limits.INTERACTIVE);
 
         var _ =
-                queries.run(
+                QueryFixture.autoCommit(
+                        queries,
                         graph,
                         ViewAddress.MAIN,
                         request,

@@ -255,6 +255,21 @@ public final class Authorizer {
     /** {@link #graph(Principal, Privilege, String, String)} at the reader's timestamp. */
     public CatalogEntry graph(
             Reader reader, Principal principal, Privilege needed, String what, String nameOrId) {
+        CatalogEntry entry = uncounted(reader, principal, needed, what, nameOrId);
+        if (needed == Privilege.READ) {
+            audit.countRead(principal, entry.name());
+        }
+        return entry;
+    }
+
+    /** Repeats the checks of a query that has begun, which the audit log has counted already. */
+    void checkStillReads(Reader reader, Principal principal, GraphId graph) {
+        tokens.requireValid(reader, principal);
+        var _ = uncounted(reader, principal, Privilege.READ, "query", graph.value());
+    }
+
+    private CatalogEntry uncounted(
+            Reader reader, Principal principal, Privilege needed, String what, String nameOrId) {
         check(principal, needed, what);
         GraphId id =
                 GraphId.matches(nameOrId)
@@ -285,9 +300,6 @@ public final class Authorizer {
                 principal,
                 on(needed, id, entry.name()),
                 new Refusal(needed, what, entry.name(), ""));
-        if (needed == Privilege.READ) {
-            audit.countRead(principal, entry.name());
-        }
         return entry;
     }
 

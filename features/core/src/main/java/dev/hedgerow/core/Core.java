@@ -33,7 +33,8 @@ public final class Core {
     private final SchemaUseCases schemas;
     private final BranchUseCases branches;
     private final RowUseCases rows;
-    private final CypherUseCases cypher;
+    private final Databases databases;
+    private final CypherResource cypher;
     private final OpenTransactions transactions;
     private final OperationUseCases operationUseCases;
     private final StorageUseCases storage;
@@ -81,16 +82,16 @@ public final class Core {
                 });
         rows = new RowUseCases(engine, authorizer);
         transactions = new OpenTransactions(engine.queries().running(), authorizer, cluster);
-        var databases =
+        databases =
                 new Databases(
+                        engine,
                         authorizer,
                         locator,
                         catalog,
                         branches,
-                        accessTokens,
                         transactions,
                         () -> cluster.map(_ -> new Ids(environment).body()));
-        cypher = new CypherUseCases(engine, authorizer, databases, staleness);
+        cypher = new CypherResource(engine, authorizer, databases, staleness, transactions);
         operationUseCases = new OperationUseCases(engine, authorizer, once);
 
         storage =
@@ -200,7 +201,11 @@ public final class Core {
         return rows;
     }
 
-    public CypherUseCases cypher() {
+    public Databases databases() {
+        return databases;
+    }
+
+    public CypherResource cypher() {
         return cypher;
     }
 

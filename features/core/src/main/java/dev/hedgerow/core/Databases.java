@@ -5,11 +5,12 @@ import dev.hedgerow.cells.CellLink;
 import dev.hedgerow.cells.Placement;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Router;
-import dev.hedgerow.core.CypherUseCases.Database;
 import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.SchemaRule;
 import dev.hedgerow.database.host.Access;
+import dev.hedgerow.database.host.CheckedTransaction;
 import dev.hedgerow.database.host.Commands;
+import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Graphs and branches under the names of Neo4j's databases. */
-final class Databases {
+public final class Databases {
     /** The default name of a user and of a database in applications. */
     private static final String HOME = "neo4j";
 
@@ -42,29 +43,52 @@ final class Databases {
             new CellLink.Method<>("database.drop", Address.class, String.class);
     private static final int PAGE = 1_000;
 
+    private final Engine engine;
     private final Authorizer authorizer;
     private final GraphUseCases graphs;
     private final BranchUseCases branches;
 
     private final GraphLocator fleet;
-    private final AccessTokens tokens;
+
     private final OpenTransactions transactions;
     private final Supplier<Optional<String>> commitKeys;
 
     private record Address(Principal principal, String address) {}
 
+    /** Where a database is served. */
+    public sealed interface Location {
+        String name();
+
+        GraphId id();
+    }
+
+    /**
+     * A database in this cell.
+     *
+     * @param name as the session calls it
+     */
+    public record Database(String name, Graph graph, ViewAddress at) implements Location {
+        @Override
+        public GraphId id() {
+            return graph.id();
+        }
+    }
+
+    /** A database in another cell. */
+    public record Elsewhere(String name, GraphId id, int cell) implements Location {}
+
     /**
      * @param commitKeys a new one at each call; empty where no outcome can be unknown
      */
     Databases(
+            Engine engine,
             Authorizer authorizer,
             GraphLocator fleet,
             GraphUseCases graphs,
             BranchUseCases branches,
-            AccessTokens tokens,
             OpenTransactions transactions,
             Supplier<Optional<String>> commitKeys) {
-        this.tokens = tokens;
+        this.engine = engine;
         this.transactions = transactions;
         this.commitKeys = commitKeys;
         this.fleet = fleet;
@@ -76,8 +100,38 @@ final class Databases {
         fleet.link().serve(DROP, request -> dropHere(request.principal(), request.address()));
     }
 
-    /** See {@link CypherUseCases#locate}. */
-    public CypherUseCases.Location locate(Principal principal, String user, Optional<String> name) {
+    /**
+     * Resolves the database of a session. Its name is an address: {@code graph}, {@code
+     * graph@branch}, {@code graph@co_…} or {@code graph@TIME}.
+     *
+     * <p>No name, and {@code neo4j}, mean the home database: the user's name as an address. For the
+     * user {@code neo4j} that is the only graph of the token, or else the open graph {@code neo4j},
+     * which is created at its first use.
+     *
+     * @throws HedgerowException GRAPH_NOT_FOUND; INVALID_REQUEST for a name that is no address
+     */
+    public Location locate(Principal principal, String user, Optional<String> name) {
+        Location location = find(principal, user, name);
+        return location instanceof Database found
+                ? new Database(found.name(), found.graph(), engine.past(found.graph(), found.at()))
+                : location;
+    }
+
+    /** Begins a transaction of a session. */
+    public CheckedTransaction begin(
+            Principal principal,
+            String user,
+            Database database,
+            CheckedTransaction.Settings settings) {
+        return new CheckedTransaction(
+                engine,
+                new TokenAccess(principal, Optional.of(user)),
+                database.graph(),
+                database.at(),
+                settings);
+    }
+
+    private Location find(Principal principal, String user, Optional<String> name) {
         String address = resolve(principal, user, name.orElse(HOME));
         try {
             return open(principal, name, address);
@@ -90,7 +144,7 @@ final class Databases {
                     fleet.graphs(principal, "*", Optional.empty(), 1).stream()
                             .findAny()
                             .orElseThrow(() -> e);
-            CypherUseCases.Location found = open(principal, name, any.name());
+            Location found = open(principal, name, any.name());
             return found instanceof Database here
                     ? new Database(
                             SYSTEM,
@@ -106,8 +160,7 @@ final class Databases {
                 : name;
     }
 
-    private CypherUseCases.Location open(
-            Principal principal, Optional<String> name, String address) {
+    private Location open(Principal principal, Optional<String> name, String address) {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
         Optional<Graph> here = find(principal, parsed.graph());
         if (here.isPresent()) {
@@ -132,7 +185,7 @@ final class Databases {
                                         || (GraphId.matches(parsed.graph())
                                                 && exists(principal, parsed.graph())))
                         .orElseThrow(() -> authorizer.missing(principal, parsed.graph()));
-        return new CypherUseCases.Elsewhere(name.orElse(address), id, owner.cell());
+        return new Elsewhere(name.orElse(address), id, owner.cell());
     }
 
     /** Without the control cell, its last answer for the tenant counts. */
@@ -249,18 +302,13 @@ final class Databases {
 
     /** The rights of a token, as the database asks for them. */
     Access access(Principal principal) {
-        return access(principal, Optional.empty());
-    }
-
-    /**
-     * @param user of a connection, which gives it a home database
-     */
-    Access access(Principal principal, Optional<String> user) {
-        return new TokenAccess(principal, user);
+        return new TokenAccess(principal, Optional.empty());
     }
 
     private final class TokenAccess implements Access, Dbms.Catalog {
         private final Principal principal;
+
+        /** The user of a connection has a home database. */
         private final Optional<String> user;
 
         TokenAccess(Principal principal, Optional<String> user) {
@@ -285,8 +333,8 @@ final class Databases {
 
         @Override
         public void checkRead(Reader reader, GraphId graph) {
-            tokens.requireValid(reader, principal);
-            var _ = authorizer.graph(reader, principal, Privilege.READ, "query", graph.value());
+
+            authorizer.checkStillReads(reader, principal, graph);
         }
 
         @Override

@@ -4,7 +4,6 @@ import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
 import dev.hedgerow.api.PageRequest;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.database.RowSearch;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.files.Row;
@@ -380,16 +379,7 @@ public final class RowUseCases {
                 page.next(changes, last -> last.commit().id().toString()));
     }
 
-    /** Finds rows by the values of their properties, page by page. */
-    public RowSearch.Found find(
-            Principal principal, String graph, RowSearch.FindRequest requested) {
-        Graph open = authorizer.graph(principal, Privilege.READ, "read rows", graph);
-        try (GraphView view = released(open, requested.at())) {
-            return engine.charged(
-                    principal.account(),
-                    () -> RowSearch.search(view, open.entry().name(), requested));
-        }
-    }
+    static final String READ_ROWS = "read rows";
 
     /** What readers of an address see: the release of a branch that has one. */
     private GraphView released(Graph graph, ViewAddress at) {

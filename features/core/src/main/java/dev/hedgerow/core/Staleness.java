@@ -58,7 +58,7 @@ public final class Staleness {
     }
 
     /** The warnings for a result that contains this commit. */
-    List<String> of(Graph graph, ViewAddress at, CommitTimestamp commit) {
+    public List<String> of(Graph graph, ViewAddress at, CommitTimestamp commit) {
         if (!(at instanceof ViewAddress.Head(String branch))) {
             return List.of();
         }

@@ -20,7 +20,8 @@ import dev.hedgerow.api.StoredQueryEndpoints.RunGraphQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.SaveGraphQueryRequest;
 import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.CypherUseCases;
+import dev.hedgerow.core.CellViews;
+import dev.hedgerow.core.CypherResource;
 import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
@@ -31,13 +32,10 @@ import dev.hedgerow.core.ResponseFormats;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;
-import dev.hedgerow.core.rest.CellViews;
-import dev.hedgerow.core.rest.QueryReplies;
 import dev.hedgerow.cypher.Cypher;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.graph.ViewAddress;
-import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.QueryRequest;
@@ -59,13 +57,11 @@ final class GraphQueryRoutes {
     private static final int ROWS = 100;
 
     private final GraphQueryUseCases graphQueries;
-    private final CypherUseCases cypher;
-    private final QueryReplies replies;
+    private final CypherResource cypher;
 
-    GraphQueryRoutes(GraphQueryUseCases graphQueries, CypherUseCases cypher, Clock clock) {
+    GraphQueryRoutes(GraphQueryUseCases graphQueries, CypherResource cypher) {
         this.graphQueries = graphQueries;
         this.cypher = cypher;
-        this.replies = new QueryReplies(cypher, clock);
     }
 
     public List<Route> routes() {
@@ -199,27 +195,28 @@ final class GraphQueryRoutes {
     /** Only a mutation may write, whatever its text is: clients trust the kind. */
     private Reply run(
             Call call, ValueForm values, GraphQueryUseCases.Found found, RunGraphQuery run) {
-        CellViews.Form form = QueryReplies.form(values);
+        CellViews.Form form = CellViews.Form.of(values);
         SavedQuery query = found.query();
         QueryRequest bound =
                 query.request(
                         run.parameters().orElse(Map.of()),
                         form.typed(),
                         run.minCommit().map(GraphUseCases::commit),
-                        QueryReplies.limits(call, run.timeoutMs(), run.maxRows()));
+                        CypherResource.limits(call, run.timeoutMs(), run.maxRows()));
         var request =
-                new CypherUseCases.Request(
+                new CypherResource.Execution(
+                        found.runner(),
+                        found.graph().value(),
                         Parameters.branch(run.at()),
-                        bound.withId(QueryReplies.id(run.id())),
+                        bound.withId(CypherResource.id(run.id())),
                         query.kind() != SavedQuery.Kind.MUTATION,
+                        true,
                         run.message()
                                 .or(() ->
                                         Optional.of(
                                                 "Run the query '%.100s'".formatted(query.name()))),
-                        call.key(),
-                        false);
-        return replies.answer(
-                call, found.runner(), found.graph().value(), form, request, run.waitForVectors());
+                        run.waitForVectors().orElse(false));
+        return cypher.execute(call, form, request);
     }
 
     private static Kind kind(String word) {

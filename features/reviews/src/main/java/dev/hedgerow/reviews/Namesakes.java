@@ -5,8 +5,10 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.schema.Schema;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +54,10 @@ record Namesakes(Queries queries, Principal principal, Graph graph, GraphView ta
                         Map.of("captions", List.copyOf(captions)),
                         Optional.empty(),
                         LIMITS);
-        try {
-            return !queries.stream(graph, target.address(), request.chargedTo(principal.account()))
-                    .orElseThrow()
+        var options = GraphTransaction.Options.of(request.chargedTo(principal.account()));
+        try (var transaction = queries.begin(graph, target.address(), options)) {
+            return !transaction
+                    .run(request, WriteAccess.NONE)
                     .run(rows -> rows.forEach(node))
                     .truncated();
         } catch (HedgerowException _) {

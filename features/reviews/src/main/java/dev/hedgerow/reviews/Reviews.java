@@ -62,9 +62,7 @@ public final class Reviews implements Feature {
                                                 automatic)
                                         .routes(),
                                 new RuleRoutes(core).routes(),
-                                new GraphQueryRoutes(
-                                                stored, core.cypher(), core.environment().clock())
-                                        .routes(),
+                                new GraphQueryRoutes(stored, core.cypher()).routes(),
                                 new ReleaseRoutes(releases, core.operationUseCases()).routes(),
                                 new LockRoutes(releases).routes(),
                                 new ImportRoutes(target, uploads, core.engine()).routes()));

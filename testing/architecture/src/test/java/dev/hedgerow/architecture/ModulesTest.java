@@ -22,11 +22,8 @@ import java.util.stream.Collectors;
 final class ModulesTest {
     private static final String ROOT = "dev.hedgerow.";
 
-    /**
-     * Public packages beside a root package, which keep it to what its users need (decision 0098).
-     */
-    private static final Set<String> FOR_THE_SERVER =
-            Set.of(ROOT + "database.host", ROOT + "core.rest");
+    /** The server's view of the database, which keeps its root package small (decision 0098). */
+    private static final String FOR_THE_SERVER = ROOT + "database.host";
 
     /** Each module with the modules that it can use. A new entry needs a good reason. */
     private static final Map<String, Set<String>> MAY_USE =
@@ -330,7 +327,7 @@ final class ModulesTest {
                 used.isEmpty()
                         || used.equals(user)
                         || (MAY_USE.getOrDefault(user, Set.of()).contains(used)
-                                && (target.equals(ROOT + used) || FOR_THE_SERVER.contains(target)));
+                                && (target.equals(ROOT + used) || FOR_THE_SERVER.equals(target)));
         events.add(new SimpleConditionEvent(use, allowed, use.getDescription()));
     }
 

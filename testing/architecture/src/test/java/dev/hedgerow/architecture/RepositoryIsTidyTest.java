@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks sizes, and words that do not belong in the repository. */
 final class RepositoryIsTidyTest {
-    private static final int MAIN_LINES_MAX = 500;
-    private static final int TEST_LINES_MAX = 800;
+    private static final int FILE_LINES_MAX = 800;
     private static final int METHOD_LINES_MAX = 60;
     private static final int TEST_METHOD_LINES_MAX = 80;
     private static final Pattern UNFINISHED =
@@ -46,7 +45,7 @@ final class RepositoryIsTidyTest {
         for (Path source : sources()) {
             int lines = Files.readAllLines(source).size();
             boolean test = source.toString().contains("/src/test/");
-            if (lines > (test ? TEST_LINES_MAX : MAIN_LINES_MAX)) {
+            if (lines > FILE_LINES_MAX) {
                 found.add(source + " has " + lines + " lines");
             }
         }

@@ -5,6 +5,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.WriteAccess;
@@ -40,7 +41,11 @@ public final class FirstQueries {
                             environment);
             var author = new WriteAccess.Author("first", "", Optional.empty());
             for (QueryRequest request : requests) {
-                var _ = queries.run(graph, ViewAddress.MAIN, request, _ -> author);
+                try (var transaction =
+                        queries.begin(
+                                graph, ViewAddress.MAIN, GraphTransaction.Options.of(request))) {
+                    var _ = transaction.answer(request, _ -> author);
+                }
             }
         }
     }

@@ -1,6 +1,7 @@
 package dev.hedgerow.database.host;
 
 import dev.hedgerow.cypher.Cancellation;
+import dev.hedgerow.cypher.Dbms;
 import dev.hedgerow.cypher.SchemaRule.Command;
 import dev.hedgerow.graph.CommitCondition;
 import dev.hedgerow.graph.Graph;
@@ -10,6 +11,8 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.GraphTransaction;
+import dev.hedgerow.query.GraphTransaction.Behavior;
+import dev.hedgerow.query.QueryAnswer;
 import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.QueryStream;
 import dev.hedgerow.query.WriteAccess;
@@ -19,16 +22,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction of a session: a {@link GraphTransaction} that asks its {@link Access} at each
- * statement and at the commit. After a failure, it can only be closed. It has either writes, or
- * commands for indexes and constraints, or one command for a database. Its commands edit a pending
- * schema, which its statements see, and which becomes one commit.
+ * The entry path for the Cypher of all callers, over REST, MCP and Bolt and in a program: a {@link
+ * GraphTransaction} that asks its {@link Access} at each statement and at the commit.
+ *
+ * <p>After a failure, a transaction can only be closed. It has either writes, or commands for
+ * indexes and constraints, or one command for a database. Its commands edit a pending schema, which
+ * its statements see, and which becomes one commit.
  */
 public final class CheckedTransaction implements AutoCloseable {
     private static final int MESSAGE_MAX = 200;
@@ -60,6 +66,7 @@ public final class CheckedTransaction implements AutoCloseable {
      * @param minCommit a commit of the branch that it must see. If a release hides it, it reads the
      *     head.
      * @param cancellation ends its running statement, and all later ones
+     * @param request empty for a session
      */
     public record Settings(
             boolean isAutoCommit,
@@ -67,7 +74,53 @@ public final class CheckedTransaction implements AutoCloseable {
             boolean isSerializable,
             Optional<String> message,
             Optional<CommitTimestamp> minCommit,
-            Cancellation cancellation) {}
+            Cancellation cancellation,
+            Optional<OfRequest> request) {
+        /** The settings of a session's transaction. */
+        public Settings(
+                boolean isAutoCommit,
+                boolean isReadOnly,
+                boolean isSerializable,
+                Optional<String> message,
+                Optional<CommitTimestamp> minCommit,
+                Cancellation cancellation) {
+            this(
+                    isAutoCommit,
+                    isReadOnly,
+                    isSerializable,
+                    message,
+                    minCommit,
+                    cancellation,
+                    Optional.empty());
+        }
+
+        /** The settings of a request over HTTP, which is serializable and commits itself. */
+        public static Settings of(OfRequest request, boolean isReadOnly, Optional<String> message) {
+            return new Settings(
+                    true,
+                    isReadOnly,
+                    true,
+                    message,
+                    Optional.empty(),
+                    new Cancellation(),
+                    Optional.of(request));
+        }
+
+        private boolean allowsCommands() {
+            return request.map(OfRequest::allowsCommands).orElse(true);
+        }
+    }
+
+    /**
+     * The settings that only a request over HTTP has. Its {@link QueryRequest} has the limits of
+     * the result and the preview of a merge, and {@link GraphTransaction.Behavior} lists how else
+     * it differs.
+     *
+     * @param key the client's idempotency key
+     * @param allowsCommands false for a stored query, whose author must not administer with the
+     *     rights of whoever runs it
+     */
+    public record OfRequest(Optional<String> key, boolean allowsCommands) {}
 
     /**
      * A statement of a transaction.
@@ -101,56 +154,73 @@ public final class CheckedTransaction implements AutoCloseable {
                                         settings.isSerializable(),
                                         access.account(),
                                         settings.cancellation(),
-                                        new Administration(engine, call(), this::change)));
-        engine.watchdog().add(this);
+                                        settings.allowsCommands()
+                                                ? new Administration(engine, call(), this::change)
+                                                : Dbms.only(access.origin().actor()),
+                                        isRequest() ? Behavior.OF_REQUEST : Set.of()));
+        if (!isRequest()) {
+            engine.watchdog().add(this);
+        }
     }
 
-    /** The beginning of a query, as the message of its commit. */
-    public static String shortened(String cypher) {
+    private boolean isRequest() {
+        return settings.request().isPresent();
+    }
+
+    /** Cuts a query to the length of a default commit message. */
+    private static String shortened(String cypher) {
         String line = cypher.strip().replaceAll("\\s+", " ");
         return line.length() <= MESSAGE_MAX ? line : line.substring(0, MESSAGE_MAX) + "…";
     }
 
     /**
-     * Begins a statement. A command in an explicit transaction is checked now, and executed by the
-     * commit.
+     * Begins a statement whose result has no limit.
      *
      * @param timeout at most a day, until its last row is read
      */
     public Statement run(
             String cypher, Map<String, @Nullable Object> parameters, Duration timeout) {
+        var limits = new QueryRequest.Limits(timeout, Integer.MAX_VALUE, Long.MAX_VALUE);
+        return run(new QueryRequest(cypher, parameters, settings.minCommit(), limits));
+    }
+
+    /**
+     * Begins a statement. A command in an explicit transaction is checked now, and executed by the
+     * commit.
+     */
+    public Statement run(QueryRequest request) {
         if (!settings.isAutoCommit()) {
             check();
-            // a statement keeps its graph from hibernating
+            // A statement keeps its graph from hibernating.
             var _ = engine.graphs().open(graph.entry());
         }
         if (ofDatabase != null) {
             throw forbidden(ALONE);
         }
-        var request =
-                new QueryRequest(
-                        cypher,
-                        parameters,
-                        settings.minCommit(),
-                        new QueryRequest.Limits(timeout, Integer.MAX_VALUE, Long.MAX_VALUE));
-        QueryStream stream =
-                watched(() ->
-                        transaction.run(
-                                request,
-                                branch -> {
-                                    if (pending.isPresent()) {
-                                        throw forbidden(UNMIXED);
-                                    }
-                                    if (firstWrite.isEmpty()) {
-                                        firstWrite =
-                                                Optional.of(shortened(request.withoutValues()));
-                                    }
-                                    return author(branch);
-                                }));
+        QueryStream stream = watched(() -> transaction.run(request, writes(request)));
         dependencies.add(stream.version().epoch());
         Optional<Command> applied = stream.command().filter(this::begin);
         hasStatement = true;
         return new Statement(stream, applied);
+    }
+
+    /** Runs the statement of an auto-commit transaction, and buffers its rows. */
+    public QueryAnswer answer(QueryRequest request) {
+        QueryAnswer answer = watched(() -> transaction.answer(request, writes(request)));
+        var _ = answer.command().map(this::begin);
+        return answer;
+    }
+
+    private WriteAccess writes(QueryRequest request) {
+        return branch -> {
+            if (pending.isPresent()) {
+                throw forbidden(UNMIXED);
+            }
+            if (firstWrite.isEmpty()) {
+                firstWrite = Optional.of(shortened(request.withoutValues()));
+            }
+            return author(branch);
+        };
     }
 
     private static HedgerowException forbidden(String sentence) {
@@ -166,6 +236,12 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** Returns whether the command changes anything. */
     private boolean begin(Command command) {
+        if (!settings.allowsCommands()) {
+            // Only a row that was written past the checks of saving has such a text.
+            throw HedgerowException.of(
+                    Failure.FORBIDDEN,
+                    "A stored query cannot change indexes, constraints or databases");
+        }
         if (settings.isAutoCommit()) {
             return commands.execute(call(), command);
         }
@@ -284,16 +360,26 @@ public final class CheckedTransaction implements AutoCloseable {
 
     /** Guards its commits, and reports the watchdog's reason in place of its cancellation. */
     private <T> T watched(Supplier<T> work) {
+        // Nobody may ever read the rows of a request, so it is watched only while it runs.
+        if (isRequest()) {
+            engine.watchdog().add(this);
+        }
         try {
             return new CommitCondition(
                             graph.id(), tx -> access.confirmCommit(tx, graph, at.toString()))
                     .during(work);
         } catch (HedgerowException e) {
             throw e.failure() == Failure.CANCELLED ? ended().orElse(e) : e;
+        } finally {
+            if (isRequest()) {
+                engine.watchdog().remove(this);
+            }
         }
     }
 
-    /** In a cluster the outcome of a commit can be unknown, and a key of its own finds it out. */
+    /**
+     * A session gets a key of its own, because the outcome of a commit in a cluster can be unknown.
+     */
     private WriteAccess.Author author(String branch) {
         if (settings.isReadOnly()) {
             throw Commands.readOnly();
@@ -301,7 +387,9 @@ public final class CheckedTransaction implements AutoCloseable {
         check();
         access.checkCommit(graph.id(), branch);
         Optional<IdempotencyKey> key =
-                access.commitKey()
+                settings.request()
+                        .map(OfRequest::key)
+                        .orElseGet(access::commitKey)
                         .map(text ->
                                 new IdempotencyKey(text, engine.environment().clock().instant()));
         return new WriteAccess.Author(

@@ -1,7 +1,7 @@
 package dev.hedgerow.bolt.session;
 
 import dev.hedgerow.bolt.session.Session.Context;
-import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.core.Databases.Database;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.cypher.Cancellation;
 import dev.hedgerow.cypher.PreparedQuery;
@@ -121,7 +121,7 @@ final class LocalTransaction implements OpenTransaction {
                                 .orElse(TIMEOUT_MAX));
         this.transaction =
                 context.core()
-                        .cypher()
+                        .databases()
                         .begin(start.principal(), login.user(), database, start.settings());
     }
 
@@ -381,8 +381,11 @@ final class LocalTransaction implements OpenTransaction {
                         : Stream.concat(
                                         context
                                                 .core()
-                                                .cypher()
-                                                .behind(database, result.statement)
+                                                .staleness()
+                                                .of(
+                                                        database.graph(),
+                                                        database.at(),
+                                                        stream.version().commit())
                                                 .stream()
                                                 .map(Summaries::behind),
                                         stream.warnings().stream()

@@ -6,8 +6,8 @@ import dev.hedgerow.bolt.cluster.CellTunnels;
 import dev.hedgerow.bolt.cluster.Members;
 import dev.hedgerow.bolt.cluster.Tunnel;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.CypherUseCases;
-import dev.hedgerow.core.CypherUseCases.Database;
+import dev.hedgerow.core.Databases;
+import dev.hedgerow.core.Databases.Database;
 import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.database.host.CheckedTransaction;
@@ -319,7 +319,7 @@ public final class Session implements Runnable {
         }
     }
 
-    private CypherUseCases.Location locate(Principal principal, Login user, Request request) {
+    private Databases.Location locate(Principal principal, Login user, Request request) {
         Options options = request.options();
         if (options.string("imp_user").isPresent()) {
             throw HedgerowException.of(
@@ -327,12 +327,12 @@ public final class Session implements Runnable {
                     "Impersonation is not supported. Log on with the token of that user.");
         }
         return context.core()
-                .cypher()
+                .databases()
                 .locate(principal, user.user(), request.used().or(() -> options.string("db")));
     }
 
     private Map<String, Object> route(Request request, Login user) {
-        CypherUseCases.Location database = locate(principal(user), user, request);
+        Databases.Location database = locate(principal(user), user, request);
         Members.Table table =
                 context.members()
                         .map(members -> members.table(database.id()))
@@ -388,7 +388,7 @@ public final class Session implements Runnable {
         OpenTransaction opened =
                 switch (locate(principal, user, request)) {
                     case Database database -> inCell(principal, user, options, database);
-                    case CypherUseCases.Elsewhere other ->
+                    case Databases.Elsewhere other ->
                             through(
                                     CellTunnels.open(
                                             context.core().locator().link(),

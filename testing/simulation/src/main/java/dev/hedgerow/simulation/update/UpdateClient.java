@@ -7,8 +7,10 @@ import dev.hedgerow.graph.WriteOutcome;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.query.GraphTransaction;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryAnswer;
+import dev.hedgerow.query.QueryRequest;
 import dev.hedgerow.query.WriteAccess;
 import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.store.Store;
@@ -84,14 +86,14 @@ final class UpdateClient {
         Statement statement = request.statement();
         var author = new WriteAccess.Author(author(statement), "", Optional.of(request.key()));
         QueryAnswer answer;
-        try {
-            answer =
-                    session.queries()
-                            .run(
-                                    session.graph(),
-                                    ViewAddress.MAIN,
-                                    statement.request(),
-                                    _ -> author);
+        QueryRequest request = statement.request();
+        try (var transaction =
+                session.queries()
+                        .begin(
+                                session.graph(),
+                                ViewAddress.MAIN,
+                                GraphTransaction.Options.of(request))) {
+            answer = transaction.answer(request, _ -> author);
         } catch (HedgerowException e) {
             complaint = String.valueOf(e);
             boolean allowed = ALLOWED.contains(e.failure()) || e.failure().kind().ours();

@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Schema;
@@ -7,15 +7,6 @@ import dev.hedgerow.api.Schema.ChangeSchema;
 import dev.hedgerow.api.SchemaEndpoints;
 import dev.hedgerow.api.SchemaEndpoints.SchemaRequest;
 import dev.hedgerow.api.SchemaEndpoints.ShowSchemaRequest;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.SchemaUseCases;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.schema.SchemaStep;

@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.BranchEndpoints;
 import dev.hedgerow.api.BranchEndpoints.ChangeBranchRequest;
@@ -13,17 +13,6 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.History.ChangeBranch;
 import dev.hedgerow.api.History.CreateBranch;
 import dev.hedgerow.api.History.RevertTo;
-import dev.hedgerow.core.BranchUseCases;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Progress;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.ViewAddress;

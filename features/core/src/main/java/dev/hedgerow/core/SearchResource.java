@@ -1,28 +1,30 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.FindResult.FindRequest;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.FindInGraph;
 import dev.hedgerow.api.RowEndpoints.SearchInGraph;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.CypherUseCases;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.RowViews;
+import dev.hedgerow.cypher.NodeValue;
+import dev.hedgerow.cypher.RelationshipValue;
 import dev.hedgerow.database.RowSearch;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.HybridSearch;
 import dev.hedgerow.graph.EntityKey;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.GraphView;
 import dev.hedgerow.graph.ViewAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds rows without Cypher: by property values in the store, and ranked by words and meaning. */
-final class SearchRoutes {
+final class SearchResource {
+
     private static final int LIMIT_MAX = 1_000;
     private static final int LIMIT = 100;
     private static final int HITS = 10;
@@ -33,27 +35,61 @@ final class SearchRoutes {
     private static final long TIMEOUT_MS = 10_000;
     private static final long TIMEOUT_MAX_MS = 300_000;
 
-    private final CypherUseCases cypher;
-    private final RowUseCases rows;
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final Staleness staleness;
 
-    SearchRoutes(CypherUseCases cypher, RowUseCases rows) {
-        this.cypher = cypher;
-        this.rows = rows;
+    SearchResource(Engine engine, Authorizer authorizer, Staleness staleness) {
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.staleness = staleness;
     }
 
-    public List<Route> routes() {
+    List<Route> routes() {
         return List.of(
                 Route.of(RowEndpoints.FIND, this::find),
                 Route.of(RowEndpoints.SEARCH, this::search));
     }
 
     private FindResult.SearchResult search(Call call, SearchInGraph request) {
-        CellViews.Form form = QueryReplies.form(request.form());
-        FindResult.SearchRequest body = request.body();
-        ViewAddress at = Parameters.view(body.at());
+        var form = CellViews.Form.of(request.form());
+        ViewAddress at = Parameters.view(request.body().at());
+        RowSearch.RankRequest wanted = checked(request.body());
+        Graph graph = authorizer.graph(call.principal(), Privilege.READ, "search", request.graph());
+        RowSearch.RankedHits found =
+                HybridSearch.run(
+                        engine.queries(),
+                        graph,
+                        engine.past(graph, at),
+                        wanted,
+                        call.principal().account());
         RowSearch.RankedHits ranking =
-                cypher.search(call.principal(), request.graph(), at, checked(body));
-        return QueryViews.ranking(ranking, at.toString(), form);
+                found.withWarnings(staleness.of(graph, at, found.version().commit()));
+        var cells = new CellViews(ranking.version(), form, ranking.vectors());
+        return new FindResult.SearchResult(
+                ranking.graph(),
+                at.toString(),
+                ranking.version().commit().toString(),
+                CellViews.computed(ranking.hits().size(), i -> hit(ranking.hits().get(i), cells)),
+                ranking.missingVectors(),
+                ranking.warnings());
+    }
+
+    private static FindResult.Hit hit(RowSearch.Hit hit, CellViews cells) {
+        return new FindResult.Hit(
+                hit.entity() instanceof NodeValue node
+                        ? Optional.of(cells.node(node))
+                        : Optional.empty(),
+                hit.entity() instanceof RelationshipValue edge
+                        ? Optional.of(cells.edge(edge))
+                        : Optional.empty(),
+                hit.score(),
+                hit.textRank(),
+                hit.vectorRank(),
+                hit.passage()
+                        .map(each ->
+                                new FindResult.Passage(
+                                        each.property(), each.text(), each.matches())));
     }
 
     private static RowSearch.RankRequest checked(FindResult.SearchRequest body) {
@@ -108,9 +144,18 @@ final class SearchRoutes {
                         body.type(),
                         body.where().orElse(Map.of()),
                         at,
-                        body.after().map(SearchRoutes::position),
+                        body.after().map(SearchResource::position),
                         limit);
-        RowSearch.Found found = rows.find(call.principal(), request.graph(), requested);
+        Graph graph =
+                authorizer.graph(
+                        call.principal(), Privilege.READ, RowUseCases.READ_ROWS, request.graph());
+        RowSearch.Found found;
+        try (GraphView view = engine.queries().releases().view(graph, at)) {
+            found =
+                    engine.charged(
+                            call.principal().account(),
+                            () -> RowSearch.search(view, graph.entry().name(), requested));
+        }
         return new FindResult.Page(
                 found.graph(),
                 at.toString(),
@@ -119,7 +164,7 @@ final class SearchRoutes {
                                 found.nodes().stream().map(node -> RowViews.node(node, safe)),
                                 found.edges().stream().map(edge -> RowViews.edge(edge, safe)))
                         .toList(),
-                found.next().map(SearchRoutes::position));
+                found.next().map(SearchResource::position));
     }
 
     private static Map<String, @Nullable Object> position(EntityKey last) {

@@ -1,10 +1,5 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
-import dev.hedgerow.core.Core;
-import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.operations.Target;
 import java.nio.file.Path;
@@ -32,9 +27,10 @@ public final class CoreRoutes {
                         new SchemaRoutes(core.schemas(), operations, core.catalog()).routes(),
                         new BranchRoutes(core.catalog(), core.branches(), core.storage()).routes(),
                         new RowRoutes(core.rows(), core.catalog()).routes(),
-                        new SearchRoutes(core.cypher(), core.rows()).routes(),
+                        new SearchResource(core.engine(), core.authorizer(), core.staleness())
+                                .routes(),
                         new LoadRoute(core.rows()).routes(),
-                        new CypherRoutes(core.cypher(), core.transactions(), clock).routes(),
+                        core.cypher().routes(),
                         new OperationRoutes(operations, core.branches(), targets, clock).routes(),
                         new StorageRoutes(operations, core.storage(), core.catalog()).routes(),
                         new BackupRoute(core.storage(), checkBackup).routes()));

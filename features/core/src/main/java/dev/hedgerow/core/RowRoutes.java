@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.FindResult;
 import dev.hedgerow.api.History;
@@ -10,14 +10,6 @@ import dev.hedgerow.api.RowEndpoints.MutateRequest;
 import dev.hedgerow.api.RowEndpoints.NodeHistoryRequest;
 import dev.hedgerow.api.RowEndpoints.ShowNodeRequest;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.ResponseFormats;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.RowViews;
 import dev.hedgerow.files.RowChange;
 import dev.hedgerow.files.SourceLocation;
 import dev.hedgerow.graph.Change;

@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.files.JsonRows;
 import dev.hedgerow.files.Row;

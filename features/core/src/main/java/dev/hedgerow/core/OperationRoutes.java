@@ -1,19 +1,10 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.OperationEndpoints;
 import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
 import dev.hedgerow.api.OperationEndpoints.OfOperation;
 import dev.hedgerow.api.OperationEndpoints.WatchAllRequest;
-import dev.hedgerow.core.BranchUseCases;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.EventSink;
-import dev.hedgerow.core.GraphLocator;
-import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.OperationId;

@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.OfGraph;
@@ -8,13 +8,6 @@ import dev.hedgerow.api.StorageEndpoints;
 import dev.hedgerow.api.StorageEndpoints.EraseNodeRequest;
 import dev.hedgerow.api.StorageEndpoints.RetainGraphRequest;
 import dev.hedgerow.api.StorageEndpoints.UndeleteGraphRequest;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.graph.EntityKey;
 import java.time.Duration;
 import java.util.List;

@@ -1,17 +1,8 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.LoadInGraph;
 import dev.hedgerow.api.WriteResult;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Form;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Progress;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.RowUseCases;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;

@@ -1,5 +1,6 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
+import dev.hedgerow.api.QueryEndpoints.ValueForm;
 import dev.hedgerow.api.QueryResult;
 import dev.hedgerow.columns.GraphVersion;
 import dev.hedgerow.cypher.DurationValue;
@@ -68,7 +69,14 @@ public final class CellViews {
      * @param safe whether integers beyond 2^53 are written as strings
      * @param typed whether values that JSON does not have show their type
      */
-    public record Form(boolean safe, boolean typed) {}
+    public record Form(boolean safe, boolean typed) {
+        /** Parses the form that a request asks for. */
+        public static Form of(ValueForm form) {
+            return new Form(
+                    Parameters.safeNumbers(form.numbers()),
+                    Parameters.isSecond("values", form.values(), "plain", "typed"));
+        }
+    }
 
     public List<@Nullable Object> row(List<@Nullable Object> row) {
         return cells(row);

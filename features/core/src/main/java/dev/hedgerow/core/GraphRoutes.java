@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.Cell;
 import dev.hedgerow.api.Graph;
@@ -13,18 +13,7 @@ import dev.hedgerow.api.History;
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.cells.Requirements;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphUseCases.Order;
-import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.OperationUseCases;
-import dev.hedgerow.core.Parameters;
-import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Progress;
-import dev.hedgerow.core.Reply;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.StorageUseCases;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.OperationId;

@@ -1,12 +1,8 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.api.NodeStatus.Backup;
 import dev.hedgerow.api.NodeStatus.Backup.CreateBackup;
 import dev.hedgerow.api.StorageEndpoints;
-import dev.hedgerow.core.Call;
-import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.Route;
-import dev.hedgerow.core.StorageUseCases;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,4 +1,4 @@
-package dev.hedgerow.core.rest;
+package dev.hedgerow.core;
 
 import dev.hedgerow.core.BranchUseCases.GraphChanges;
 import dev.hedgerow.kernel.CommitTimestamp;

@@ -1,5 +1,0 @@
-/** The routes of the core. */
-@NullMarked
-package dev.hedgerow.core.rest;
-
-import org.jspecify.annotations.NullMarked;
