@@ -7,7 +7,7 @@ import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphViews;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import java.util.List;
@@ -15,10 +15,10 @@ import java.util.List;
 /** Routes that hibernate graphs, back them up to the archive location, and bring them back. */
 final class ArchiveRoutes {
 
-    private final OperationUseCases operations;
+    private final OperationResource operations;
     private final ArchiveUseCases archives;
 
-    ArchiveRoutes(ArchiveUseCases archives, OperationUseCases operations) {
+    ArchiveRoutes(ArchiveUseCases archives, OperationResource operations) {
         this.operations = operations;
         this.archives = archives;
     }

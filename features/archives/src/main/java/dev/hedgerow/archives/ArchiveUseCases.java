@@ -5,7 +5,7 @@ import dev.hedgerow.api.NodeStatus;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.egress.Egress;
@@ -24,7 +24,7 @@ import java.util.Optional;
 final class ArchiveUseCases {
     private final Core core;
     private final Authorizer authorizer;
-    private final GraphUseCases graphs;
+    private final GraphResource graphs;
     private final Egress.Archive archive;
     private final HibernateGraph hibernate;
     private final GraphBackup graphBackup;
@@ -94,7 +94,7 @@ final class ArchiveUseCases {
     }
 
     /** Wakes a graph, as each request for its data does. */
-    public GraphUseCases.Summary wake(Principal principal, String graph) {
+    public GraphResource.Summary wake(Principal principal, String graph) {
         return graphs.show(
                 principal,
                 authorizer.graph(principal, Privilege.READ, "wake a graph", graph).id().value());
@@ -182,7 +182,7 @@ final class ArchiveUseCases {
     }
 
     /** Creates a graph in this cell from a backup. */
-    public GraphUseCases.Summary restore(
+    public GraphResource.Summary restore(
             Principal principal, Graph.RestoreBackup request, Optional<String> key) {
         authorizer.checkTenant(principal, Privilege.ADMINISTER, "restore a backup");
         var series = BackupSeries.ofGraph(archive, principal.tenant(), request.graph());

@@ -4,7 +4,7 @@ import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.egress.Egress;
@@ -62,7 +62,7 @@ public final class Archives implements Feature {
                     hibernation.wake(graph, WAKE_WAIT);
                 });
         core.catalog().onHibernated(Hibernation::outline);
-        OperationUseCases operations = core.operationUseCases();
+        OperationResource operations = core.operationResource();
         operations.addGraphKinds(
                 ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
         var archives = new ArchiveUseCases(core, hibernate, graphBackup, cellBackup, backupCheck);

@@ -7,13 +7,13 @@ import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.LineSink;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.RowResource;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
@@ -28,11 +28,11 @@ final class ExportRoutes {
 
     private static final int FLUSH_BYTES = 32 << 10;
 
-    private final RowUseCases rows;
+    private final RowResource rows;
     private final ExportUseCases exports;
-    private final OperationUseCases operations;
+    private final OperationResource operations;
 
-    ExportRoutes(RowUseCases rows, ExportUseCases exports, OperationUseCases operations) {
+    ExportRoutes(RowResource rows, ExportUseCases exports, OperationResource operations) {
         this.rows = rows;
         this.exports = exports;
         this.operations = operations;
@@ -83,7 +83,7 @@ final class ExportRoutes {
     }
 
     private Reply archive(
-            Call call, String graph, RowUseCases.Pinned pinned, Manifest.Format format) {
+            Call call, String graph, RowResource.Pinned pinned, Manifest.Format format) {
 
         return new Reply.Archive(
                 files ->

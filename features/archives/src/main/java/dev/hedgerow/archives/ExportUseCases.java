@@ -5,7 +5,7 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.RowResource;
 import dev.hedgerow.exports.Manifest;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.ViewAddress;
@@ -20,14 +20,14 @@ final class ExportUseCases {
     private final Core core;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
-    private final RowUseCases rows;
+    private final RowResource rows;
     private final ExportGraph export;
 
     ExportUseCases(
             Core core,
             Authorizer authorizer,
             IdempotentExecutor once,
-            RowUseCases rows,
+            RowResource rows,
             ExportGraph export) {
         this.core = core;
         this.authorizer = authorizer;
@@ -40,7 +40,7 @@ final class ExportUseCases {
     public void stream(
             Principal principal,
             String graph,
-            RowUseCases.Pinned at,
+            RowResource.Pinned at,
             Manifest.Format format,
             BiConsumer<String, byte[]> files) {
         Graph open = authorizer.graph(principal, Privilege.READ, "export rows", graph);
@@ -88,7 +88,7 @@ final class ExportUseCases {
     }
 
     private static ExportGraph.Subject subject(
-            Principal principal, Graph graph, RowUseCases.Pinned at, Manifest.Format format) {
+            Principal principal, Graph graph, RowResource.Pinned at, Manifest.Format format) {
         return new ExportGraph.Subject(
                 graph.id().value(),
                 at.address().toString(),

@@ -1,7 +1,7 @@
 package dev.hedgerow.archives;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Loads a dump, and returns main to its state at a time before the graph gets its name. */
 record TimedRestore(Core core, Principal principal, String name, Instant time) {
-    GraphUseCases.Summary load(InputStream dump, Optional<String> key) {
+    GraphResource.Summary load(InputStream dump, Optional<String> key) {
         String act = "load dump %s at %s".formatted(name, time);
         try {
             return core.catalog().load(principal, name, key, act, run -> stage(dump, run));

@@ -8,7 +8,7 @@ import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.EventType;
 import dev.hedgerow.core.IdempotentExecutor;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
@@ -59,7 +59,7 @@ final class AutomationUseCases {
     private final Core core;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
-    private final OperationUseCases operations;
+    private final OperationResource operations;
     private final Actions actions;
     private final Schedules schedules;
 
@@ -67,7 +67,7 @@ final class AutomationUseCases {
             Core core,
             Authorizer authorizer,
             IdempotentExecutor once,
-            OperationUseCases operations,
+            OperationResource operations,
             Actions actions) {
         this.core = core;
         this.authorizer = authorizer;

@@ -31,7 +31,7 @@ public final class Automations implements Feature {
                                         core,
                                         core.authorizer(),
                                         core.once(),
-                                        core.operationUseCases(),
+                                        core.operationResource(),
                                         core.actions()))
                         .routes();
     }

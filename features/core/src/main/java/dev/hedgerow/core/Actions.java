@@ -20,6 +20,8 @@ import java.util.TreeMap;
  * The operations that users can queue and schedule by name. All are added before the node serves.
  */
 public final class Actions {
+    static final String COMPACT = "compact a graph";
+
     private final Map<String, Action<?>> byName = new TreeMap<>();
 
     /** Authorizes an action on a branch, and builds its request. */
@@ -66,7 +68,7 @@ public final class Actions {
                     requireMain("compact", branch);
 
                     return new CompactGraph.Request(
-                            authorizer.whole(principal, "compact a graph", graph).id().value());
+                            authorizer.whole(principal, COMPACT, graph).id().value());
                 });
     }
 

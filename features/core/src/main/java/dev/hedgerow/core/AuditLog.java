@@ -277,7 +277,7 @@ public final class AuditLog {
         if (!after.isEmpty()) {
             String[] parts = after.split("\\.", 2);
             Key position =
-                    SERVICE.key("audit", GraphUseCases.commit(parts[0]), Long.parseLong(parts[1]));
+                    SERVICE.key("audit", Parameters.commit(parts[0]), Long.parseLong(parts[1]));
             range = isNewestFirst ? range.before(position) : range.after(position);
         }
         try (var now = store.snapshot()) {

@@ -42,11 +42,10 @@ public final class BranchExpiry implements OperationType<BranchExpiry.Request> {
 
     private final Engine engine;
     private final AuditLog audit;
-    private final Supplier<Optional<BranchUseCases.ReviewLog>> reviews;
+    private final Supplier<Optional<ReviewLog>> reviews;
     private final LongAdder deleted = new LongAdder();
 
-    BranchExpiry(
-            Engine engine, AuditLog audit, Supplier<Optional<BranchUseCases.ReviewLog>> reviews) {
+    BranchExpiry(Engine engine, AuditLog audit, Supplier<Optional<ReviewLog>> reviews) {
         this.engine = engine;
         this.audit = audit;
         this.reviews = reviews;

@@ -2,7 +2,6 @@ package dev.hedgerow.core;
 
 import dev.hedgerow.api.History.GraphChange;
 import dev.hedgerow.api.Operation;
-import dev.hedgerow.core.BranchUseCases.GraphChanges;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,13 +10,19 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.store.Store;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * What every {@link Feature} builds on: the database, authorization, and the use cases of graphs.
+ * What every {@link Feature} builds on: the database, authorization, and the resources of graphs.
  */
 public final class Core {
     private final Engine engine;
@@ -29,15 +35,17 @@ public final class Core {
     private final GraphLocator locator;
     private final Staleness staleness;
     private final Actions actions;
-    private final GraphUseCases catalog;
-    private final SchemaUseCases schemas;
-    private final BranchUseCases branches;
-    private final RowUseCases rows;
+    private final GraphResource catalog;
+    private final SchemaResource schemas;
+    private final BranchResource branches;
+    private final CommitResource commits;
+    private final RowResource rows;
+    private final LoadResource loads;
     private final Databases databases;
     private final CypherResource cypher;
-    private final OpenTransactions transactions;
-    private final OperationUseCases operationUseCases;
-    private final StorageUseCases storage;
+
+    private final OperationResource operationResource;
+    private final StorageResource storage;
 
     /**
      * @param cluster empty if the node runs alone
@@ -67,9 +75,10 @@ public final class Core {
         locator = new GraphLocator(engine, authorizer, once);
         staleness = new Staleness(store);
         actions = new Actions(engine, authorizer);
-        catalog = new GraphUseCases(engine, authorizer, once);
-        schemas = new SchemaUseCases(engine, authorizer, once);
-        branches = new BranchUseCases(engine, authorizer, once, quotas);
+        operationResource = new OperationResource(engine, authorizer, once);
+        catalog = new GraphResource(engine, authorizer, once, operationResource);
+        schemas = new SchemaResource(engine, authorizer, once, catalog, operationResource);
+        branches = new BranchResource(engine, authorizer, once, quotas);
         actions.add(
                 BranchExpiry.KIND,
                 branches.expiry(),
@@ -80,8 +89,10 @@ public final class Core {
                     return new BranchExpiry.Request(
                             authorizer.checkAllBranches(principal, what, entry).id().value());
                 });
-        rows = new RowUseCases(engine, authorizer);
-        transactions = new OpenTransactions(engine.queries().running(), authorizer, cluster);
+        commits = new CommitResource(engine, authorizer, once);
+        rows = new RowResource(engine, authorizer, once);
+        loads = new LoadResource(engine, authorizer, once);
+        var transactions = new OpenTransactions(engine.queries().running(), authorizer, cluster);
         databases =
                 new Databases(
                         engine,
@@ -92,13 +103,13 @@ public final class Core {
                         transactions,
                         () -> cluster.map(_ -> new Ids(environment).body()));
         cypher = new CypherResource(engine, authorizer, databases, staleness, transactions);
-        operationUseCases = new OperationUseCases(engine, authorizer, once);
 
         storage =
-                new StorageUseCases(
+                new StorageResource(
                         engine,
                         authorizer,
                         once,
+                        operationResource,
                         sizes,
                         cluster.map(member -> member.self().toString()));
     }
@@ -185,19 +196,27 @@ public final class Core {
     }
 
     /** Creates, lists, renames and deletes graphs. */
-    public GraphUseCases catalog() {
+    public GraphResource catalog() {
         return catalog;
     }
 
-    public SchemaUseCases schemas() {
+    public SchemaResource schemas() {
         return schemas;
     }
 
-    public BranchUseCases branches() {
+    public BranchResource branches() {
         return branches;
     }
 
-    public RowUseCases rows() {
+    public CommitResource commits() {
+        return commits;
+    }
+
+    public LoadResource loads() {
+        return loads;
+    }
+
+    public RowResource rows() {
         return rows;
     }
 
@@ -209,16 +228,32 @@ public final class Core {
         return cypher;
     }
 
-    public OpenTransactions transactions() {
-        return transactions;
+    public OperationResource operationResource() {
+        return operationResource;
     }
 
-    public OperationUseCases operationUseCases() {
-        return operationUseCases;
-    }
-
-    /** Retention, erasure and backups. */
-    public StorageUseCases storage() {
-        return storage;
+    /**
+     * Returns the routes of graphs, schemas, branches, rows, Cypher, operations and storage.
+     *
+     * @param tables finds the target of a table's operations by its name
+     * @param checkBackup throws if the node would not keep a backup in that directory
+     */
+    public List<Route> routes(
+            BiFunction<Principal, String, Target> tables, Consumer<Path> checkBackup) {
+        return Feature.join(
+                Stream.of(
+                        catalog.routes(),
+                        schemas.routes(),
+                        branches.routes(),
+                        new TagResource(authorizer, once).routes(),
+                        commits.routes(),
+                        rows.routes(),
+                        new SearchResource(engine, authorizer, staleness).routes(),
+                        loads.routes(),
+                        cypher.routes(),
+                        operationResource.routes(locator, tables),
+                        new EventResource(engine, authorizer, operationResource, branches::reviews)
+                                .routes(),
+                        storage.routes(checkBackup)));
     }
 }

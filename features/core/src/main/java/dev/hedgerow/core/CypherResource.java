@@ -113,7 +113,7 @@ public final class CypherResource {
                                 body.cypher(),
                                 QueryParameters.of(
                                         body.parameters().orElse(Map.of()), form.typed()),
-                                body.minCommit().map(GraphUseCases::commit),
+                                body.minCommit().map(Parameters::commit),
                                 limits(call, body.timeoutMs(), body.maxRows()))
                         .afterMergeOf(body.merge())
                         .withId(id(body.id()));

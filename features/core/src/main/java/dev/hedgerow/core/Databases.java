@@ -45,8 +45,8 @@ public final class Databases {
 
     private final Engine engine;
     private final Authorizer authorizer;
-    private final GraphUseCases graphs;
-    private final BranchUseCases branches;
+    private final GraphResource graphs;
+    private final BranchResource branches;
 
     private final GraphLocator fleet;
 
@@ -84,8 +84,8 @@ public final class Databases {
             Engine engine,
             Authorizer authorizer,
             GraphLocator fleet,
-            GraphUseCases graphs,
-            BranchUseCases branches,
+            GraphResource graphs,
+            BranchResource branches,
             OpenTransactions transactions,
             Supplier<Optional<String>> commitKeys) {
         this.engine = engine;
@@ -267,13 +267,7 @@ public final class Databases {
     private String createHere(Principal principal, String address) {
         ViewAddress.OfGraph parsed = ViewAddress.OfGraph.parse(address);
         if (address.contains("@")) {
-            var _ =
-                    branches.create(
-                            principal,
-                            parsed.graph(),
-                            Commands.branch(parsed),
-                            ViewAddress.MAIN,
-                            Optional.empty());
+            branches.create(principal, parsed.graph(), Commands.branch(parsed), ViewAddress.MAIN);
         } else {
             var _ =
                     graphs.create(

@@ -1,6 +1,5 @@
 package dev.hedgerow.core;
 
-import dev.hedgerow.core.BranchUseCases.GraphChanges;
 import dev.hedgerow.kernel.CommitTimestamp;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -67,7 +67,7 @@ public final class GraphLocator {
                 .orElseGet(() -> placement(principal, graph).graph());
     }
 
-    /** Like {@link GraphUseCases#list}, for all cells. */
+    /** Like {@link GraphResource#list}, for all cells. */
     public List<Placement> graphs(
             Principal principal, String pattern, Optional<String> after, int limit) {
         authorizer.check(principal, Privilege.READ, "list graphs");

@@ -27,7 +27,7 @@ import java.util.Optional;
 public final class GraphViews {
     private GraphViews() {}
 
-    public static Graph graph(GraphUseCases.Summary summary) {
+    public static Graph graph(GraphResource.Summary summary) {
         CatalogEntry entry = summary.entry();
         return new Graph(
                 entry.id().value(),
@@ -54,7 +54,7 @@ public final class GraphViews {
                 freshness.lag().toMillis());
     }
 
-    public static Schema schema(SchemaUseCases.SchemaAt at) {
+    public static Schema schema(SchemaResource.SchemaAt at) {
         boolean isOpen = at.schema().isOpen();
         var nodes =
                 new ArrayList<Schema.NodeType>(

@@ -1,13 +1,11 @@
 package dev.hedgerow.core;
 
 import dev.hedgerow.graph.Graphs;
+import dev.hedgerow.graph.IdempotencyKey;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.OperationId;
-import dev.hedgerow.operations.OperationType;
-import dev.hedgerow.operations.Operations;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Subspace;
 import dev.hedgerow.store.Transaction;
@@ -71,7 +69,15 @@ public final class IdempotentExecutor {
         };
     }
 
-    /** For actions on one graph. Their keys move with it, and its seal rejects them. */
+    /** Executes the action of a handler, with the caller and the idempotency key of its call. */
+    public IdempotentResult execute(Call call, String act, Function<Transaction, String> work) {
+        return execute(call.principal(), call.key(), act, work);
+    }
+
+    /**
+     * Returns the executor for actions on one graph. Their keys move with it, and its seal rejects
+     * them.
+     */
     public IdempotentExecutor of(GraphId id) {
         return new IdempotentExecutor(store, tokens, environment, Optional.of(id));
     }
@@ -81,7 +87,7 @@ public final class IdempotentExecutor {
         return stored(principal, key).map(receipt -> readResult(receipt, act));
     }
 
-    /** The same for whichever action has used the key. */
+    /** Returns the result of whichever action has used the key. */
     public Optional<String> anyResult(Principal principal, String key) {
         return stored(principal, Optional.of(key)).map(receipt -> Tuple.decode(receipt).string(1));
     }
@@ -128,6 +134,13 @@ public final class IdempotentExecutor {
                 .orElse(TransactionOptions.DEFAULT);
     }
 
+    /** Converts the caller's key for a commit, which the graph layer makes at most once. */
+    public Optional<IdempotencyKey> commitKey(Principal principal, Optional<String> key) {
+        return principal
+                .own(key)
+                .map(text -> new IdempotencyKey(text, environment.clock().instant()));
+    }
+
     public static byte[] receipt(String act, String result) {
         return Tuple.of(Digests.sha256(act), result).encode();
     }
@@ -141,25 +154,5 @@ public final class IdempotentExecutor {
                     Failure.TOKEN_REUSED.sentence() + ": send a new key with a new request");
         }
         return row.string(1);
-    }
-
-    /** Enqueues an operation of the caller, at most once for a key. */
-    public <Q> OperationId enqueue(
-            Principal principal,
-            Optional<String> key,
-            String act,
-            Operations operations,
-            OperationType<Q> type,
-            Q request) {
-        return new OperationId(
-                execute(
-                                principal,
-                                key,
-                                act,
-                                tx ->
-                                        operations
-                                                .enqueue(tx, type, request, principal.origin())
-                                                .value())
-                        .text());
     }
 }

@@ -2,6 +2,7 @@ package dev.hedgerow.core;
 
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.kernel.CommitTimestamp;
 import java.util.Optional;
 
 /** Interprets the values that many requests have. Each method rejects an invalid one. */
@@ -12,6 +13,15 @@ public final class Parameters {
     /** A view; main when it is absent. */
     public static ViewAddress view(Optional<String> at) {
         return at.map(ViewAddress::parse).orElse(ViewAddress.MAIN);
+    }
+
+    /** Parses a commit id. */
+    public static CommitTimestamp commit(String text) {
+        return CommitTimestamp.parse(text)
+                .orElseThrow(() ->
+                        Call.invalid(
+                                "'%s' is not a commit id: expected co_ and 13 characters"
+                                        .formatted(text)));
     }
 
     /**

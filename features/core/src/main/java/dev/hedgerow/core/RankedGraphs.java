@@ -2,8 +2,8 @@ package dev.hedgerow.core;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hedgerow.core.GraphUseCases.Order;
-import dev.hedgerow.core.GraphUseCases.Summary;
+import dev.hedgerow.core.GraphResource.Order;
+import dev.hedgerow.core.GraphResource.Summary;
 import dev.hedgerow.graph.Graph.CatalogEntry;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.Clock;

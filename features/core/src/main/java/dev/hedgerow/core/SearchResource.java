@@ -148,7 +148,7 @@ final class SearchResource {
                         limit);
         Graph graph =
                 authorizer.graph(
-                        call.principal(), Privilege.READ, RowUseCases.READ_ROWS, request.graph());
+                        call.principal(), Privilege.READ, RowResource.READ_ROWS, request.graph());
         RowSearch.Found found;
         try (GraphView view = engine.queries().releases().view(graph, at)) {
             found =

@@ -14,7 +14,7 @@ import dev.hedgerow.cells.Explanation;
 import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.cells.Tier;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import java.util.List;
@@ -23,9 +23,9 @@ import java.util.Optional;
 /** REST routes for cells, tiers and placements. */
 final class CellRoutes {
     private final FleetUseCases fleet;
-    private final OperationUseCases operations;
+    private final OperationResource operations;
 
-    CellRoutes(FleetUseCases fleet, OperationUseCases operations) {
+    CellRoutes(FleetUseCases fleet, OperationResource operations) {
         this.fleet = fleet;
         this.operations = operations;
     }

@@ -8,7 +8,6 @@ import dev.hedgerow.api.ClusterEndpoints.ChecksumMemberRequest;
 import dev.hedgerow.api.ClusterEndpoints.OfMember;
 import dev.hedgerow.cluster.JoinRequest;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
@@ -111,6 +110,6 @@ final class ClusterRoutes {
         return cluster.checksum(
                 call.principal(),
                 request.node(),
-                Parameters.nonEmpty(request.at()).map(GraphUseCases::commit));
+                Parameters.nonEmpty(request.at()).map(Parameters::commit));
     }
 }

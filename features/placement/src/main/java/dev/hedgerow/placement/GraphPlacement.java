@@ -6,7 +6,7 @@ import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.ModelNeeds;
@@ -82,7 +82,7 @@ public final class GraphPlacement implements Feature {
 
     @Override
     public List<Route> routes() {
-        OperationUseCases operations = core.operationUseCases();
+        OperationResource operations = core.operationResource();
         return Feature.join(
                 Stream.of(
                         new MoveRoutes(new MoveUseCases(core, move), operations).routes(),

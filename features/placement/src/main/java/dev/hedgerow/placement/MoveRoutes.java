@@ -4,7 +4,7 @@ import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Graph;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.kernel.OperationId;
@@ -14,9 +14,9 @@ import java.util.List;
 final class MoveRoutes {
 
     private final MoveUseCases moves;
-    private final OperationUseCases operations;
+    private final OperationResource operations;
 
-    MoveRoutes(MoveUseCases moves, OperationUseCases operations) {
+    MoveRoutes(MoveUseCases moves, OperationResource operations) {
         this.moves = moves;
         this.operations = operations;
     }

@@ -4,7 +4,7 @@ import dev.hedgerow.api.FleetEndpoints;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.Volume;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
@@ -24,9 +24,9 @@ import java.util.stream.Stream;
 final class ProviderRoutes {
 
     private final ClusterUseCases cluster;
-    private final OperationUseCases operations;
+    private final OperationResource operations;
 
-    ProviderRoutes(ClusterUseCases cluster, OperationUseCases operations) {
+    ProviderRoutes(ClusterUseCases cluster, OperationResource operations) {
         this.cluster = cluster;
         this.operations = operations;
     }

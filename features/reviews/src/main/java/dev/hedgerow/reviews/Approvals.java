@@ -3,7 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Review.ApproveReview;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Graph;
@@ -42,9 +42,7 @@ record Approvals(Core core) {
             ApproveReview request) {
         var seen =
                 new MergeRules.Seen(
-                        request.ifFrom().map(GraphUseCases::commit),
-                        request.ifDecisions(),
-                        decisions);
+                        request.ifFrom().map(Parameters::commit), request.ifDecisions(), decisions);
         MergeRequest merge = ReviewUseCases.merge(review, decisions);
         try {
             var _ = ReviewUseCases.requireOpen(review);

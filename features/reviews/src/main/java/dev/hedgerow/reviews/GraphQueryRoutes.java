@@ -22,7 +22,6 @@ import dev.hedgerow.api.StoredQueryEndpoints.StoreGqRequest;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.CellViews;
 import dev.hedgerow.core.CypherResource;
-import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
@@ -201,7 +200,7 @@ final class GraphQueryRoutes {
                 query.request(
                         run.parameters().orElse(Map.of()),
                         form.typed(),
-                        run.minCommit().map(GraphUseCases::commit),
+                        run.minCommit().map(Parameters::commit),
                         CypherResource.limits(call, run.timeoutMs(), run.maxRows()));
         var request =
                 new CypherResource.Execution(

@@ -3,12 +3,13 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
-import dev.hedgerow.core.BranchUseCases;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.BranchResource;
+import dev.hedgerow.core.GraphResource;
+import dev.hedgerow.core.LoadResource;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.RowUseCases;
-import dev.hedgerow.core.SchemaUseCases;
+import dev.hedgerow.core.RowResource;
+import dev.hedgerow.core.SchemaResource;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
 import dev.hedgerow.graph.Branch;
@@ -57,12 +58,12 @@ final class ImportLoad {
 
     /** The use cases through which an import reads and changes a graph. */
     public record Target(
-            GraphUseCases graphs,
-            BranchUseCases branches,
-            SchemaUseCases schemas,
-            RowUseCases rows,
+            GraphResource graphs,
+            BranchResource branches,
+            SchemaResource schemas,
+            RowResource rows,
             ReviewUseCases reviews,
-            OperationUseCases operations) {}
+            OperationResource operations) {}
 
     ImportLoad(Target target, Principal principal, ImportFolder folder, Request request) {
         this.target = target;
@@ -74,7 +75,7 @@ final class ImportLoad {
     /** Creates the graph with the rows. */
     public Loaded create() {
         return folder.load(proposal -> {
-            GraphUseCases.Summary created =
+            GraphResource.Summary created =
                     target.graphs()
                             .create(
                                     principal,
@@ -150,7 +151,7 @@ final class ImportLoad {
 
     private void migrate(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
         var schema =
-                new SchemaUseCases.SchemaRequest(
+                new SchemaResource.SchemaRequest(
                         branch,
                         Schemas.print(proposal.schema()),
                         request.graph(),
@@ -191,7 +192,7 @@ final class ImportLoad {
                                 OptionalLong.of(Files.size(file))));
             }
             var load =
-                    new RowUseCases.Load(
+                    new LoadResource.Load(
                             branch,
                             sources,
                             request.message(),

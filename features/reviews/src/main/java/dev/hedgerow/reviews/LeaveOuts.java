@@ -12,7 +12,7 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.EventType;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.GraphUseCases;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.RowViews;
@@ -93,7 +93,7 @@ final class LeaveOuts {
                                 review.into());
         core.authorizer().checkStorage(principal);
         validate(request);
-        CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
+        CommitTimestamp head = Parameters.commit(request.ifFrom());
 
         // the key only binds the request, whose repetition finds its note
         var _ =
@@ -155,7 +155,7 @@ final class LeaveOuts {
                     MergeRequest merge = ReviewUseCases.merge(review, decisions);
                     var effect = reviews.effects().require(principal, graph, review, merge);
                     new MergeRules.Seen(
-                                    Optional.of(GraphUseCases.commit(request.ifFrom())),
+                                    Optional.of(Parameters.commit(request.ifFrom())),
                                     request.ifDecisions(),
                                     decisions)
                             .require(reviews.effects(), principal, graph, review, merge, effect);
@@ -173,7 +173,7 @@ final class LeaveOuts {
             Optional<CommitTimestamp> into) {
         String id = review.id();
         String reason = request.reason().orElse("").strip();
-        CommitTimestamp head = GraphUseCases.commit(request.ifFrom());
+        CommitTimestamp head = Parameters.commit(request.ifFrom());
         var left =
                 new LeftOut(
                         principal.actor(),

@@ -11,7 +11,6 @@ import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
 import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
@@ -19,7 +18,7 @@ import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.RowResource;
 import dev.hedgerow.core.ValueTexts;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
@@ -37,11 +36,11 @@ import java.util.stream.Collectors;
  * /revert} and {@code /cherry-pick}.
  */
 final class MergeRoutes {
-    private final RowUseCases rows;
+    private final RowResource rows;
     private final MergeUseCases merges;
     private final ReviewAudit audit;
 
-    MergeRoutes(RowUseCases rows, MergeUseCases merges, ReviewAudit audit) {
+    MergeRoutes(RowResource rows, MergeUseCases merges, ReviewAudit audit) {
         this.audit = audit;
         this.rows = rows;
         this.merges = merges;
@@ -145,8 +144,7 @@ final class MergeRoutes {
     }
 
     static MergeRequest.Heads heads(Optional<String> from, Optional<String> into) {
-        return new MergeRequest.Heads(
-                from.map(GraphUseCases::commit), into.map(GraphUseCases::commit));
+        return new MergeRequest.Heads(from.map(Parameters::commit), into.map(Parameters::commit));
     }
 
     private Reply merge(Call call, MergeInGraph request) {

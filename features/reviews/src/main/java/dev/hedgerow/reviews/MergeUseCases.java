@@ -2,7 +2,7 @@ package dev.hedgerow.reviews;
 
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.core.Authorizer;
-import dev.hedgerow.core.BranchUseCases;
+import dev.hedgerow.core.BranchResource;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
@@ -40,7 +40,7 @@ final class MergeUseCases {
     private final Core core;
     private final Authorizer authorizer;
     private final ReviewUseCases reviews;
-    private final BranchUseCases branches;
+    private final BranchResource branches;
     private final Checks checks;
     private final MergeTurns turns;
 
@@ -48,7 +48,7 @@ final class MergeUseCases {
             Core core,
             Authorizer authorizer,
             ReviewUseCases reviews,
-            BranchUseCases branches,
+            BranchResource branches,
             Checks checks) {
         this.checks = checks;
         this.turns = new MergeTurns(core);

@@ -8,8 +8,7 @@ import dev.hedgerow.api.ReleaseEndpoints;
 import dev.hedgerow.api.ReleaseEndpoints.ChangeReleaseRequest;
 import dev.hedgerow.api.ReleaseEndpoints.ShowReleaseRequest;
 import dev.hedgerow.core.Call;
-import dev.hedgerow.core.GraphUseCases;
-import dev.hedgerow.core.OperationUseCases;
+import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
@@ -22,9 +21,9 @@ import java.util.List;
 /** Routes for releases, and for reading a graph into memory. */
 final class ReleaseRoutes {
     private final ReleaseUseCases releases;
-    private final OperationUseCases operations;
+    private final OperationResource operations;
 
-    ReleaseRoutes(ReleaseUseCases releases, OperationUseCases operations) {
+    ReleaseRoutes(ReleaseUseCases releases, OperationResource operations) {
         this.releases = releases;
         this.operations = operations;
     }
@@ -60,7 +59,7 @@ final class ReleaseRoutes {
                 request.graph(),
                 Parameters.branch(body.branch()),
                 action,
-                body.commit().map(GraphUseCases::commit),
+                body.commit().map(Parameters::commit),
                 new ReleaseUseCases.Options(
                         call.key(), LockRoutes.token(request.lockToken()), body.reason()));
     }

@@ -11,11 +11,11 @@ import dev.hedgerow.core.Captions;
 import dev.hedgerow.core.ChangedRow;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphSettings;
-import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.GraphViews;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
-import dev.hedgerow.core.RowRoutes;
+import dev.hedgerow.core.RowResource;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.Turns;
 import dev.hedgerow.core.ValueTexts;
@@ -114,7 +114,7 @@ final class ReviewChanges {
                                 merge.source() == MergeRequest.Source.BRANCH
                                         ? new ViewAddress.Head(merge.from())
                                         : new ViewAddress.AtTimestamp(
-                                                merge.into(), GraphUseCases.commit(merge.from())));
+                                                merge.into(), Parameters.commit(merge.from())));
                 GraphView target =
                         graph.view(
                                 new ViewAddress.AtTimestamp(
@@ -193,7 +193,7 @@ final class ReviewChanges {
                 graph,
                 id,
                 merge,
-                into.map(GraphUseCases::commit),
+                into.map(Parameters::commit),
                 opened -> work.apply(opened, merge));
     }
 
@@ -207,7 +207,7 @@ final class ReviewChanges {
         Graph graph =
                 core.authorizer()
                         .graph(principal, Privilege.READ, "read a review", request.graph());
-        Difference.Selection selection = RowRoutes.selection(request.selection());
+        Difference.Selection selection = RowResource.selection(request.selection());
         if (request.group().isPresent()
                 && (selection.type().isPresent() || selection.kind().isPresent())) {
             throw Call.invalid("Give either 'group', or 'type' and 'op'");

@@ -1,9 +1,9 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.BranchUseCases;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.ReviewLog;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.TextEraser;
 import dev.hedgerow.graph.Erasure;
@@ -20,8 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The reviews of a graph, their decisions and notes, and its rules for merges. */
-record ReviewPart(Core core, Events events, ReviewChanges indexes)
-        implements GraphPart, BranchUseCases.ReviewLog {
+record ReviewPart(Core core, Events events, ReviewChanges indexes) implements GraphPart, ReviewLog {
     @Override
     public String name() {
         return "reviews";

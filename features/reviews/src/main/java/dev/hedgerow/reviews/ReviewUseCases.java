@@ -3,8 +3,8 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
-import dev.hedgerow.core.GraphUseCases;
 import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.graph.Graph;
@@ -273,7 +273,7 @@ public final class ReviewUseCases {
                                             now,
                                             graph,
                                             review,
-                                            GraphUseCases.commit(each.fromCommit()),
+                                            Parameters.commit(each.fromCommit()),
                                             each.decisions())));
         }
     }

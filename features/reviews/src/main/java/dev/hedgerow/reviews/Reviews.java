@@ -47,7 +47,7 @@ public final class Reviews implements Feature {
                         core.schemas(),
                         core.rows(),
                         reviews,
-                        core.operationUseCases());
+                        core.operationResource());
         routes =
                 Feature.join(
                         Stream.of(
@@ -63,7 +63,7 @@ public final class Reviews implements Feature {
                                         .routes(),
                                 new RuleRoutes(core).routes(),
                                 new GraphQueryRoutes(stored, core.cypher()).routes(),
-                                new ReleaseRoutes(releases, core.operationUseCases()).routes(),
+                                new ReleaseRoutes(releases, core.operationResource()).routes(),
                                 new LockRoutes(releases).routes(),
                                 new ImportRoutes(target, uploads, core.engine()).routes()));
     }

@@ -1,6 +1,6 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.BranchUseCases;
+import dev.hedgerow.core.BranchResource;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Permissions;
@@ -63,7 +63,7 @@ record Undos(Core core, ReviewUseCases reviews) {
         CommitTimestamp before = previous.id();
         String title = Review.title("Undo: " + review.title(), branch);
         var revert =
-                new BranchUseCases.RevertTo(
+                new BranchResource.RevertTo(
                         branch, before.toString(), Optional.empty(), title, Optional.empty());
         var _ = core.branches().revertTo(principal, graph, revert, _ -> {});
         String message =

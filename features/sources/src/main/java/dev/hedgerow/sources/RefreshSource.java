@@ -1,6 +1,6 @@
 package dev.hedgerow.sources;
 
-import dev.hedgerow.core.BranchUseCases;
+import dev.hedgerow.core.BranchResource;
 import dev.hedgerow.core.JsonRecords;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -27,7 +27,7 @@ import java.util.Set;
  */
 record RefreshSource(
         SourceContext context,
-        BranchUseCases branches,
+        BranchResource branches,
         ReviewUseCases reviews,
         Checks checks,
         Promotions promotions)

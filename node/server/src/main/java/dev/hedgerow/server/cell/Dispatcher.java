@@ -18,7 +18,7 @@ import dev.hedgerow.cells.Requirements;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.GraphLocator;
-import dev.hedgerow.core.GraphRoutes;
+import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
@@ -138,7 +138,7 @@ final class Dispatcher {
             return visit.here();
         }
         Graph.CreateGraph body = visit.call().allowQueryParameters().body(Graph.CreateGraph.class);
-        return create(visit, body.name(), GraphRoutes.requirements(body.placement()));
+        return create(visit, body.name(), GraphResource.requirements(body.placement()));
     }
 
     /** Others get their refusal from the route, and learn nothing about names and cells. */

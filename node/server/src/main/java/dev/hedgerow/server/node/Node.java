@@ -6,7 +6,6 @@ import dev.hedgerow.cells.Tier;
 import dev.hedgerow.cluster.Cluster;
 import dev.hedgerow.cluster.ClusterSetup;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.CoreRoutes;
 import dev.hedgerow.core.Feature;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.cypher.Cypher;
@@ -146,8 +145,7 @@ public final class Node implements AutoCloseable {
     private List<Route> routes(Path data) {
         return Feature.join(
                 Stream.of(
-                        CoreRoutes.of(
-                                core,
+                        core.routes(
                                 features.tables()::target,
                                 folder -> NodeFiles.requireOutsideData(folder, data)),
                         features.collect(Feature::routes)));

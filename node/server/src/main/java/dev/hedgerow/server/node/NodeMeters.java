@@ -1,6 +1,6 @@
 package dev.hedgerow.server.node;
 
-import dev.hedgerow.core.StorageUseCases;
+import dev.hedgerow.database.host.Erase;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.graph.Graphs;
@@ -196,10 +196,7 @@ final class NodeMeters implements AutoCloseable {
                 lag,
                 operations(),
                 deleted.count(),
-                operations
-                        .pending(StorageUseCases.ERASURES, Page.Request.first(PAGE))
-                        .items()
-                        .size());
+                operations.pending(Erase.ERASURES, Page.Request.first(PAGE)).items().size());
     }
 
     private Map<State, Integer> operations() {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.standardwebhooks.Webhook;
 import com.sun.net.httpserver.HttpServer;
 import dev.hedgerow.core.Core;
-import dev.hedgerow.core.RowUseCases;
+import dev.hedgerow.core.LoadResource;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.FileSearch;
@@ -327,7 +327,7 @@ final class AutomationTest {
                 };
         Core core = server.node().core();
         var load =
-                new RowUseCases.Load(
+                new LoadResource.Load(
                         "main",
                         List.of(JsonLines.of(input, "rows", OptionalLong.empty())),
                         "",

@@ -3,11 +3,16 @@ package dev.hedgerow.core;
 import dev.hedgerow.api.RowEndpoints;
 import dev.hedgerow.api.RowEndpoints.LoadInGraph;
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.database.host.Engine;
+import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.files.Csv;
 import dev.hedgerow.files.CsvLayout;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
+import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.LoadRequest;
+import dev.hedgerow.graph.WriteOutcome;
+import dev.hedgerow.query.Queries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -16,22 +21,46 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 
-/** REST route that loads files of a form, or rows of a stream, into a graph. */
-final class LoadRoute {
+/** Loads the files of a form, or the rows of a stream, into a graph as one commit. */
+public final class LoadResource {
+    static final String LOAD_ROWS = "load rows";
+
     private static final Set<String> FIELDS =
             Set.of("on", "message", "mode", "preview", "nulls", "node", "edge", "rows");
+    private static final long LOAD_BYTES_MAX = 64 << 20;
+    private static final int LARGE_LOADS = 4;
+    private static final int BUFFER_FACTOR = 4;
 
-    private final RowUseCases rows;
+    private final Engine engine;
+    private final Authorizer authorizer;
+    private final IdempotentExecutor once;
 
-    LoadRoute(RowUseCases rows) {
-        this.rows = rows;
+    LoadResource(Engine engine, Authorizer authorizer, IdempotentExecutor once) {
+        this.engine = engine;
+        this.authorizer = authorizer;
+        this.once = once;
     }
 
-    public List<Route> routes() {
+    /** A request to load rows. */
+    public record Load(
+            String branch,
+            List<RowSource> sources,
+            String message,
+            Optional<String> key,
+            LoadRequest.Progress progress,
+            LoadRequest.Mode mode) {
+        public Load {
+            sources = List.copyOf(sources);
+        }
+    }
+
+    List<Route> routes() {
         return List.of(
                 Route.replying(RowEndpoints.LOAD, this::load)
-                        .needs(Privilege.WRITE, "load rows")
+                        .needs(Privilege.WRITE, LOAD_ROWS)
                         .onlyCommits());
     }
 
@@ -62,7 +91,7 @@ final class LoadRoute {
         Principal principal = call.principal();
         var read = new AtomicLong();
         var load =
-                new RowUseCases.Load(
+                new Load(
                         Parameters.branch(inputs.field("on").or(request::on)),
                         inputs.sources(),
                         inputs.field("message").or(request::message).orElse(""),
@@ -73,15 +102,81 @@ final class LoadRoute {
                         },
                         inputs.field("mode")
                                 .or(request::mode)
-                                .map(LoadRoute::mode)
+                                .map(LoadResource::mode)
                                 .orElse(LoadRequest.Mode.MERGE));
         String graph = request.graph();
-        boolean preview = inputs.field("preview").map(LoadRoute::bool).orElse(request.preview());
+        boolean preview = inputs.field("preview").map(LoadResource::bool).orElse(request.preview());
         WriteResult result =
-                preview
-                        ? rows.previewLoad(principal, graph, load)
-                        : rows.load(principal, graph, load);
+                preview ? preview(principal, graph, load) : load(principal, graph, load);
         return result.withRead(read.get());
+    }
+
+    /** Loads inputs as one atomic commit. */
+    public WriteResult load(Principal principal, String graph, Load load) {
+        Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
+        CommitGuard guard = authorizer.guard(principal, open, load.branch());
+        Function<LoadRequest, WriteOutcome> write =
+                request -> guard.around(() -> open.load(request));
+        WriteOutcome.Committed committed =
+                RequestOperation.run(
+                        engine.operations(),
+                        principal.origin(),
+                        "load",
+                        open,
+                        load.branch(),
+                        run -> charged(principal, open, load, run::progress, write).orThrow());
+        return RowViews.written(open, load.branch(), committed);
+    }
+
+    /** Previews a load. Writes nothing. Fails if the load would be refused. */
+    private WriteResult preview(Principal principal, String graph, Load load) {
+        Graph open = authorizer.commit(principal, LOAD_ROWS, graph, load.branch());
+        return RowViews.previewed(
+                open, load.branch(), charged(principal, open, load, _ -> {}, open::previewLoad));
+    }
+
+    /**
+     * Runs a load with working memory for its buffers. They grow with the input until they spill,
+     * and a token can have a few such loads.
+     */
+    private <T> T charged(
+            Principal principal,
+            Graph graph,
+            Load load,
+            LongConsumer read,
+            Function<LoadRequest, T> work) {
+        Queries queries = engine.queries();
+        long max = Math.min(LOAD_BYTES_MAX, queries.load().share() / LARGE_LOADS);
+        return queries.withMemory(
+                principal.account(),
+                account -> {
+                    long[] reserved = {0};
+                    LoadRequest.Progress progress =
+                            (rows, bytes) -> {
+                                long more = Math.min(max, BUFFER_FACTOR * bytes) - reserved[0];
+                                if (more > 0) {
+                                    account.reserve(more);
+                                    reserved[0] += more;
+                                }
+                                read.accept(rows);
+                                load.progress().at(rows, bytes);
+                            };
+                    return account.bind(
+                            () -> work.apply(request(principal, graph, load, progress)));
+                });
+    }
+
+    private LoadRequest request(
+            Principal principal, Graph graph, Load load, LoadRequest.Progress progress) {
+        var guard = new RetiredIdGuard(principal, graph, load.branch());
+        return new LoadRequest(
+                        load.branch(),
+                        guard.checked(load.sources(), load.mode()),
+                        load.message(),
+                        principal.actor(),
+                        once.commitKey(principal, load.key()),
+                        progress)
+                .mode(load.mode());
     }
 
     private static LoadRequest.Mode mode(String word) {

@@ -1,5 +1,8 @@
 package dev.hedgerow.core;
 
+import dev.hedgerow.api.OperationEndpoints;
+import dev.hedgerow.api.OperationEndpoints.ListOperationsRequest;
+import dev.hedgerow.api.OperationEndpoints.OfOperation;
 import dev.hedgerow.database.host.ApplySchema;
 import dev.hedgerow.database.host.ApplySchemaToGraphs;
 import dev.hedgerow.database.host.ChangeRule;
@@ -14,29 +17,41 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
 import dev.hedgerow.kernel.Page;
-import dev.hedgerow.operations.Event;
 import dev.hedgerow.operations.Operation;
+import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Operations;
 import dev.hedgerow.operations.Selection;
 import dev.hedgerow.operations.State;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.store.Store;
+import dev.hedgerow.store.Transaction;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Lists, watches and cancels operations. */
-public final class OperationUseCases {
+/**
+ * The operations that a caller can see, watch, cancel and retry. Other resources start theirs here.
+ */
+public final class OperationResource {
+    private static final String LIST_OPERATIONS = "list operations";
+
+    /** The pause after which a stream of events checks its token and sends a heartbeat. */
+    static final Duration BEAT = Duration.ofSeconds(5);
+
     private static final String CANCEL = "cancel this operation";
     private static final String RETRY = "run this operation again";
 
     private final Operations operations;
     private final Authorizer authorizer;
-    private final IdempotentExecutor idempotentExecutor;
+    private final IdempotentExecutor once;
     private final ApplySchema applySchema;
     private final ChangeRule changeRule;
     private final ApplySchemaToGraphs applySchemaToGraphs;
@@ -45,19 +60,97 @@ public final class OperationUseCases {
     private final Set<String> ofAllBranches =
             new CopyOnWriteArraySet<>(List.of(RemoveGraph.KIND, Erase.KIND, CompactGraph.KIND));
 
-    OperationUseCases(Engine engine, Authorizer authorizer, IdempotentExecutor idempotentExecutor) {
+    OperationResource(Engine engine, Authorizer authorizer, IdempotentExecutor once) {
         this.applySchema = engine.applySchema();
         this.changeRule = engine.changeRule();
         this.applySchemaToGraphs = new ApplySchemaToGraphs(engine.store(), engine.graphs());
         this.operations = engine.operations();
         this.authorizer = authorizer;
-        this.idempotentExecutor = idempotentExecutor;
+        this.once = once;
+    }
+
+    /** The two functions find the targets of graphs and tables by their names. */
+    List<Route> routes(GraphLocator graphs, BiFunction<Principal, String, Target> tables) {
+        return List.of(
+                Route.of(
+                        OperationEndpoints.LIST_OPERATIONS,
+                        (call, request) -> list(call, request, graphs, tables)),
+                Route.of(
+                        OperationEndpoints.SHOW_OPERATION,
+                        (call, request) ->
+                                show(call.principal(), new OperationId(request.operation()))),
+                Route.of(OperationEndpoints.CANCEL_OPERATION, this::cancel)
+                        .needs(Privilege.READ, "cancel an operation")
+                        .unaudited("The operation names who has cancelled it"),
+                Route.of(OperationEndpoints.RETRY_OPERATION, this::retry)
+                        .needs(Privilege.READ, "retry an operation")
+                        .auditedByItself(),
+                Route.replying(OperationEndpoints.WATCH_OPERATION, this::events));
+    }
+
+    /**
+     * Enqueues an operation of the caller, at most once for the idempotency key of the call.
+     *
+     * @param act identifies the action and its arguments
+     */
+    public <Q> dev.hedgerow.api.Operation start(
+            Call call, String act, OperationType<Q> type, Q request) {
+        return start(
+                call, act, tx -> operations.enqueue(tx, type, request, call.principal().origin()));
+    }
+
+    /** Starts an operation in a transaction that has further checks or writes. */
+    public dev.hedgerow.api.Operation start(
+            Call call, String act, Function<Transaction, OperationId> enqueue) {
+        var result = once.execute(call, act, tx -> enqueue.apply(tx).value());
+        return show(call.principal(), new OperationId(result.text()));
+    }
+
+    private dev.hedgerow.api.Operation.Page list(
+            Call call,
+            ListOperationsRequest request,
+            GraphLocator graphs,
+            BiFunction<Principal, String, Target> tables) {
+        Principal principal = call.principal();
+        var wanted = new Page.Request(request.page().limit(), request.page().after());
+        // An empty filter is not a missing one: no operation matches it.
+        Selection selection = selection(request.state());
+        Optional<String> graph = request.graph();
+        Optional<String> table = request.table();
+        if (Stream.of(graph, table, request.instance(), request.volume())
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            throw Call.invalid("Give only one of 'graph', 'table', 'instance' and 'volume'");
+        }
+        Optional<Target> target =
+                graph.map(name -> Target.shared("graph", graphs.id(principal, name).value()))
+                        .or(() -> table.map(name -> tables.apply(principal, name)))
+                        .or(() -> request.instance().map(id -> Target.shared("instance", id)))
+                        .or(() -> request.volume().map(id -> Target.shared("volume", id)));
+        return target.isEmpty()
+                ? list(principal, selection, wanted)
+                : history(principal, target.get(), selection, wanted);
+    }
+
+    private static Selection selection(Optional<String> word) {
+        if (word.isEmpty()) {
+            return Selection.ALL;
+        }
+        return switch (word.orElseThrow()) {
+            case "in-flight" -> Selection.IN_FLIGHT;
+            case "ended" -> Selection.ENDED;
+            default ->
+                    throw Call.invalid(
+                            "'%s' is not a value of 'state': expected in-flight or ended"
+                                    .formatted(word.orElseThrow()));
+        };
     }
 
     /** The operations that the caller can access, newest first. */
-    public dev.hedgerow.api.Operation.Page list(
+    dev.hedgerow.api.Operation.Page list(
             Principal principal, Selection selection, Page.Request page) {
-        authorizer.check(principal, Privilege.READ, "list operations");
+        authorizer.check(principal, Privilege.READ, LIST_OPERATIONS);
         return seen(
                 principal,
                 operations.list(
@@ -65,9 +158,9 @@ public final class OperationUseCases {
     }
 
     /** The operations on a target that the caller can access, newest first. */
-    public dev.hedgerow.api.Operation.Page history(
+    private dev.hedgerow.api.Operation.Page history(
             Principal principal, Target target, Selection selection, Page.Request page) {
-        authorizer.check(principal, Privilege.READ, "list operations");
+        authorizer.check(principal, Privilege.READ, LIST_OPERATIONS);
         return seen(
                 principal,
                 operations.history(target, selection, each -> isFor(principal, each), page));
@@ -155,8 +248,9 @@ public final class OperationUseCases {
     }
 
     /** Cancels an operation. This needs the same right as starting it. */
-    public dev.hedgerow.api.Operation cancel(
-            Principal principal, OperationId id, Optional<String> key) {
+    private dev.hedgerow.api.Operation cancel(Call call, OfOperation request) {
+        Principal principal = call.principal();
+        OperationId id = new OperationId(request.operation());
 
         authorizer.checkChanges(principal, CANCEL);
         Operation operation = require(principal, id);
@@ -166,9 +260,8 @@ public final class OperationUseCases {
                     Failure.WRONG_STATE,
                     "An erasure cannot be cancelled, because it would leave half of the data");
         }
-        idempotentExecutor.execute(
-                principal,
-                key,
+        once.execute(
+                call,
                 "cancel " + id,
                 tx -> operations.cancel(tx, id, principal.actor()).id().value());
         return seen(principal, require(principal, id));
@@ -178,8 +271,9 @@ public final class OperationUseCases {
      * Runs an operation that ended without success again, as a new one. This needs the same right
      * as starting it.
      */
-    public dev.hedgerow.api.Operation retry(
-            Principal principal, OperationId id, Optional<String> key) {
+    private dev.hedgerow.api.Operation retry(Call call, OfOperation request) {
+        Principal principal = call.principal();
+        OperationId id = new OperationId(request.operation());
 
         authorizer.checkChanges(principal, RETRY);
         Operation failed = require(principal, id);
@@ -187,10 +281,8 @@ public final class OperationUseCases {
         String graph = graphs(failed).stream().findFirst().flatMap(authorizer::name).orElse("");
         var origin = principal.origin();
         String made =
-                idempotentExecutor
-                        .execute(
-                                principal,
-                                key,
+                once.execute(
+                                call,
                                 "retry " + id,
                                 tx -> {
                                     String again = operations.retry(tx, id, origin).value();
@@ -292,17 +384,38 @@ public final class OperationUseCases {
         }
     }
 
-    /** The operation's events after the given number. */
-    public List<Event> events(Principal principal, OperationId id, long after, int limit) {
-        authorizer.check(principal, Privilege.READ, "watch an operation");
-        var _ = require(principal, id);
-        return operations.events(id, after, limit);
-    }
-
     /** Signals each change of the operation. The caller closes the watch. */
     public Store.Watch watch(Principal principal, OperationId id) {
         authorizer.check(principal, Privilege.READ, "watch an operation");
         var _ = require(principal, id);
         return operations.watch(id);
+    }
+
+    /** Sends the complete operation after each change, until it has ended. */
+    private Reply events(Call call, OfOperation request) {
+        OperationId id = new OperationId(request.operation());
+        var first = show(call.principal(), id);
+        return Reply.events(events -> follow(call, id, first, events));
+    }
+
+    private void follow(
+            Call call, OperationId id, dev.hedgerow.api.Operation first, EventSink events) {
+        try (var watch = watch(call.reauthenticate(), id)) {
+            var operation = first;
+            events.send("operation", operation);
+            while (events.open() && !operation.ended()) {
+                operation = show(call.reauthenticate(), id);
+                events.send("operation", operation);
+                while (events.open() && !operation.ended() && !watch.await(BEAT)) {
+                    beat(call, events);
+                }
+            }
+        }
+    }
+
+    /** Ends the stream if its token is no longer valid, also when there are no events. */
+    static void beat(Call call, EventSink events) {
+        var _ = call.reauthenticate();
+        events.beat();
     }
 }

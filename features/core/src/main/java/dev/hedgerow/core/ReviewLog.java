@@ -1,0 +1,26 @@
+package dev.hedgerow.core;
+
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.GraphId;
+import dev.hedgerow.store.KeyRange;
+import dev.hedgerow.store.Reader;
+import dev.hedgerow.store.Transaction;
+import java.util.Map;
+
+/** What branches and events need to know of the reviews of a graph, which a feature keeps. */
+public interface ReviewLog {
+    KeyRange changes(GraphId graph);
+
+    /** Whether a review from the branch has not ended. */
+    boolean hasOpenFrom(Reader reader, GraphId graph, String branch);
+
+    /** Whether a review from or into the branch has not ended. It reads all open reviews. */
+    boolean hasOpen(Reader reader, GraphId graph, String branch);
+
+    /** Writes the entries of the reviews that the deletion of a branch is about to close. */
+    void auditClosing(Transaction tx, Principal principal, Graph graph, String branch);
+
+    /** The commit that changed each of the newest reviews last, by id. */
+    Map<String, CommitTimestamp> changed(Reader reader, GraphId graph);
+}
