@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowResource {
     private static final String WRITE_ROWS = "write rows";
     private static final String READ_FEED = "read the feed";
+    public static final String COMPARE = "compare";
     public static final String EXPORT_ROWS = "export rows";
     static final String READ_ROWS = "read rows";
     static final String READ_HISTORY = "read the history";
@@ -384,7 +385,7 @@ public final class RowResource {
         ViewAddress from = ViewAddress.parse(request.from());
         ViewAddress to = Parameters.view(request.to());
         Difference.Selection selection = selection(request.selection());
-        Graph open = authorizer.graph(principal, Privilege.READ, "compare", request.graph());
+        Graph open = authorizer.graph(principal, Privilege.READ, COMPARE, request.graph());
         Difference found =
                 engine.charged(principal.account(), () -> open.diff(from, to, selection));
         return new History.Diff(

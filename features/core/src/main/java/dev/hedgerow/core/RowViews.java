@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowViews {
     private RowViews() {}
 
-    static WriteResult written(Graph graph, String branch, WriteOutcome.Committed outcome) {
+    public static WriteResult written(Graph graph, String branch, WriteOutcome.Committed outcome) {
         return WriteResult.committed(
                 graph.entry().name(),
                 branch,

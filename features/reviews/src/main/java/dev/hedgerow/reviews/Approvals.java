@@ -1,5 +1,6 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.ApproveReview;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Core;
@@ -11,9 +12,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.MergeUseCases.Effect;
-import dev.hedgerow.reviews.ReviewUseCases.Decision;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.util.List;
@@ -33,19 +32,19 @@ record Approvals(Core core) {
      * Computes the effect, which is too much work for a transaction. Returns the body of the one
      * that adds the approval, or throws why it cannot: a repeated request must not fail here.
      */
-    BiFunction<Transaction, Review, Review> of(
+    BiFunction<Transaction, StoredReview, StoredReview> of(
             ReviewEffects effects,
             Principal principal,
             Graph graph,
-            Review review,
+            StoredReview review,
             Map<String, Decision> decisions,
             ApproveReview request) {
         var seen =
                 new MergeRules.Seen(
                         request.ifFrom().map(Parameters::commit), request.ifDecisions(), decisions);
-        MergeRequest merge = ReviewUseCases.merge(review, decisions);
+        MergeRequest merge = review.merge(decisions);
         try {
-            var _ = ReviewUseCases.requireOpen(review);
+            var _ = review.requireOpen();
             requireReviewer(principal, graph, review, decisions);
             Effect effect = effects.require(principal, graph, review, merge);
             seen.require(effects, principal, graph, review, merge, effect);
@@ -58,7 +57,10 @@ record Approvals(Core core) {
     }
 
     private static void requireReviewer(
-            Principal principal, Graph graph, Review review, Map<String, Decision> decisions) {
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            Map<String, Decision> decisions) {
         String user = principal.actor();
         if (principal.kind() != Principal.Kind.PERSON) {
             throw HedgerowException.of(
@@ -84,11 +86,11 @@ record Approvals(Core core) {
     }
 
     /** An approval of a commit or of decisions that have changed meanwhile does not count. */
-    private Review add(
+    private StoredReview add(
             Transaction tx,
             Principal principal,
             Graph graph,
-            Review review,
+            StoredReview review,
             Map<String, Decision> decisions,
             Effect effect) {
         String user = principal.actor();
@@ -115,7 +117,11 @@ record Approvals(Core core) {
     }
 
     private static List<String> users(
-            Reader reader, Graph graph, Review review, CommitTimestamp commit, String decisions) {
+            Reader reader,
+            Graph graph,
+            StoredReview review,
+            CommitTimestamp commit,
+            String decisions) {
         return ReviewNotes.approvals(reader, graph.id(), review.id()).stream()
                 .filter(each -> each.commit().equals(commit) && each.decisions().equals(decisions))
                 .map(ReviewNotes.Approval::user)
@@ -127,7 +133,11 @@ record Approvals(Core core) {
      * asking again.
      */
     List<String> valid(
-            Reader reader, Graph graph, Review review, CommitTimestamp commit, String decisions) {
+            Reader reader,
+            Graph graph,
+            StoredReview review,
+            CommitTimestamp commit,
+            String decisions) {
         return users(reader, graph, review, commit, decisions).stream()
                 .filter(user -> !Principal.person(review.author()).equals(user))
                 .filter(user ->
@@ -144,16 +154,20 @@ record Approvals(Core core) {
                 .toList();
     }
 
-    private static int needed(Reader reader, Graph graph, Review review) {
+    private static int needed(Reader reader, Graph graph, StoredReview review) {
         return graph.findBranch(reader, review.into())
                 .map(into -> into.rules().approvals())
                 .orElse(0);
     }
 
-    Optional<dev.hedgerow.api.Review.Approvals> view(
-            Reader reader, Graph graph, Review review, CommitTimestamp commit, String decisions) {
+    Optional<Review.Approvals> view(
+            Reader reader,
+            Graph graph,
+            StoredReview review,
+            CommitTimestamp commit,
+            String decisions) {
         return Optional.of(
-                        new dev.hedgerow.api.Review.Approvals(
+                        new Review.Approvals(
                                 needed(reader, graph, review),
                                 valid(reader, graph, review, commit, decisions)))
                 .filter(all -> all.needed() > 0 || !all.users().isEmpty());
@@ -170,7 +184,7 @@ record Approvals(Core core) {
             Transaction tx,
             Principal principal,
             Graph graph,
-            Review review,
+            StoredReview review,
             CommitTimestamp commit,
             String decisions,
             String reason) {

@@ -15,7 +15,6 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewNotes.Amount;
 import dev.hedgerow.reviews.ReviewNotes.Rule;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
@@ -39,13 +38,13 @@ import java.util.stream.Stream;
  */
 public final class AutomaticMerges {
     private final Core core;
-    private final ReviewUseCases reviews;
-    private final MergeUseCases merges;
+    private final ReviewResource reviews;
+    private final MergeResource merges;
     private final Turns<List<Object>> turns = new Turns<>();
     private final LongAdder merged = new LongAdder();
     private final LongAdder declined = new LongAdder();
 
-    AutomaticMerges(Core core, ReviewUseCases reviews, MergeUseCases merges) {
+    AutomaticMerges(Core core, ReviewResource reviews, MergeResource merges) {
         this.core = core;
         this.reviews = reviews;
         this.merges = merges;
@@ -71,7 +70,7 @@ public final class AutomaticMerges {
      * Merges a review that was just opened, or records why not. Without a rule, it does neither.
      */
     void attempt(Principal author, Graph graph, String id) {
-        Review review = reviews.find(graph, id);
+        StoredReview review = reviews.find(graph, id);
         Optional<Rule> rule = core.store().transact(tx -> rule(tx, graph, review.into()));
         if (!review.state().isOpen()) {
             return;
@@ -111,18 +110,19 @@ public final class AutomaticMerges {
     }
 
     /** Nobody waits for a review that is declined. */
-    private Optional<String> mergeInTurn(Principal author, Graph graph, Review review, Rule rule) {
+    private Optional<String> mergeInTurn(
+            Principal author, Graph graph, StoredReview review, Rule rule) {
         core.authorizer().checkStorage(author);
         var _ = core.store().transact(tx -> requireUntouched(tx, graph, review, rule));
         var _ =
                 reviews.effects()
-                        .of(author, graph, review.id(), ReviewUseCases.merge(review, Map.of()))
+                        .of(author, graph, review.id(), review.merge(Map.of()))
                         .map(effect -> judged(graph, review, rule, effect));
         return turns.take(
                 List.of(graph.id(), review.into()), () -> merge(author, graph, review, rule));
     }
 
-    private Optional<String> merge(Principal author, Graph graph, Review review, Rule rule) {
+    private Optional<String> merge(Principal author, Graph graph, StoredReview review, Rule rule) {
         var principal = author.named("rule of " + review.into());
         var amount = new AtomicReference<>(new Amount(0, 0));
         MergeRequest plain = MergeRequest.of(review.from(), review.into(), principal.actor());
@@ -130,7 +130,7 @@ public final class AutomaticMerges {
                 plain.message(
                                 "%s\n\nMerged automatically by the rule that %s has set for %s: at most %d rows and %d deletions"
                                         .formatted(
-                                                MergeUseCases.message(review),
+                                                MergeResource.message(review),
                                                 rule.actor(),
                                                 review.into(),
                                                 rule.perReview().rows(),
@@ -147,7 +147,7 @@ public final class AutomaticMerges {
                         principal,
                         graph,
                         request,
-                        new MergeUseCases.Gate(
+                        new MergeResource.Gate(
                                 review,
                                 "",
                                 "",
@@ -164,7 +164,7 @@ public final class AutomaticMerges {
                 : Optional.of("It cannot be merged as it is");
     }
 
-    private void charge(Transaction tx, Graph graph, Review review, Rule rule, Amount own) {
+    private void charge(Transaction tx, Graph graph, StoredReview review, Rule rule, Amount own) {
         var _ = requireUntouched(tx, graph, review, rule);
 
         Amount used =
@@ -176,7 +176,8 @@ public final class AutomaticMerges {
                 "by it and the merges of the last hour");
     }
 
-    private static Review requireUntouched(Reader reader, Graph graph, Review review, Rule rule) {
+    private static StoredReview requireUntouched(
+            Reader reader, Graph graph, StoredReview review, Rule rule) {
         require(
                 rule(reader, graph, review.into()).equals(Optional.of(rule)),
                 "The rule has changed meanwhile: open it again");
@@ -187,7 +188,7 @@ public final class AutomaticMerges {
                 holder.orElse(""));
         require(
                 ReviewStore.find(reader, graph.id(), review.id())
-                        .filter(now -> now.state() == ReviewUseCases.State.OPEN)
+                        .filter(now -> now.state() == StoredReview.State.OPEN)
                         .isPresent(),
                 "It has ended meanwhile");
         require(
@@ -199,8 +200,7 @@ public final class AutomaticMerges {
         return review;
     }
 
-    private static Amount judged(
-            Graph graph, Review review, Rule rule, MergeUseCases.Effect effect) {
+    private static Amount judged(Graph graph, StoredReview review, Rule rule, Effect effect) {
         Map<String, Counts.OfType> types = effect.counts().byType();
         require(
                 effect.from().equals(review.commit()),
@@ -257,7 +257,7 @@ public final class AutomaticMerges {
             Principal author,
             Graph graph,
             MergeRequest merge,
-            MergeUseCases.Effect effect,
+            Effect effect,
             List<String> allowed) {
         var others = new TreeSet<String>();
         var labels =

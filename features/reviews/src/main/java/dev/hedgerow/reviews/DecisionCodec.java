@@ -3,7 +3,7 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.ReviewUseCases.Decision;
+import dev.hedgerow.reviews.StoredReview.Decision;
 import dev.hedgerow.store.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -3,12 +3,10 @@ package dev.hedgerow.reviews;
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
 import dev.hedgerow.cells.Requirements;
-import dev.hedgerow.core.BranchResource;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.GraphResource;
 import dev.hedgerow.core.LoadResource;
-import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Principal;
-import dev.hedgerow.core.RowResource;
 import dev.hedgerow.core.SchemaResource;
 import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.files.RowSource;
@@ -37,7 +35,8 @@ import java.util.function.LongConsumer;
 final class ImportLoad {
     private static final Duration CHECK = Duration.ofSeconds(1);
 
-    private final Target target;
+    private final Core core;
+    private final ReviewResource reviews;
     private final Principal principal;
     private final ImportFolder folder;
     private final Request request;
@@ -56,17 +55,14 @@ final class ImportLoad {
      */
     public record Loaded(WriteResult written, Optional<String> review) {}
 
-    /** The use cases through which an import reads and changes a graph. */
-    public record Target(
-            GraphResource graphs,
-            BranchResource branches,
-            SchemaResource schemas,
-            RowResource rows,
-            ReviewUseCases reviews,
-            OperationResource operations) {}
-
-    ImportLoad(Target target, Principal principal, ImportFolder folder, Request request) {
-        this.target = target;
+    ImportLoad(
+            Core core,
+            ReviewResource reviews,
+            Principal principal,
+            ImportFolder folder,
+            Request request) {
+        this.core = core;
+        this.reviews = reviews;
         this.principal = principal;
         this.folder = folder;
         this.request = request;
@@ -76,7 +72,7 @@ final class ImportLoad {
     public Loaded create() {
         return folder.load(proposal -> {
             GraphResource.Summary created =
-                    target.graphs()
+                    core.catalog()
                             .create(
                                     principal,
                                     request.graph(),
@@ -85,7 +81,7 @@ final class ImportLoad {
                                     Requirements.NONE,
                                     Optional.empty());
             try {
-                return target.branches()
+                return core.branches()
                         .asImport(
                                 principal,
                                 request.graph(),
@@ -95,7 +91,7 @@ final class ImportLoad {
                                                 load(proposal, Branch.MAIN, progress),
                                                 Optional.empty()));
             } catch (RuntimeException | Error e) {
-                target.graphs().discard(principal, created);
+                core.catalog().discard(principal, created);
                 throw e;
             }
         });
@@ -105,16 +101,9 @@ final class ImportLoad {
     public Loaded update() {
         return folder.load(proposal -> {
             String branch = request.branch();
-            var _ =
-                    target.branches()
-                            .create(
-                                    principal,
-                                    request.graph(),
-                                    branch,
-                                    ViewAddress.MAIN,
-                                    Optional.empty());
+            core.branches().create(principal, request.graph(), branch, ViewAddress.MAIN);
             try {
-                return target.branches()
+                return core.branches()
                         .asImport(
                                 principal,
                                 request.graph(),
@@ -135,41 +124,37 @@ final class ImportLoad {
             return new Loaded(written, Optional.empty());
         }
         var review =
-                new ReviewUseCases.OpenRequest(
+                new ReviewResource.OpenRequest(
                         branch, Branch.MAIN, Optional.empty(), request.message());
         return new Loaded(
                 written,
                 Optional.of(
-                        target.reviews()
-                                .open(principal, request.graph(), review, Optional.empty())
-                                .id()));
+                        reviews.open(principal, request.graph(), review, Optional.empty()).id()));
     }
 
     private void delete(String branch) {
-        var _ = target.branches().delete(principal, request.graph(), branch, Optional.empty());
+        var _ = core.branches().delete(principal, request.graph(), branch, Optional.empty());
     }
 
     private void migrate(ImportFolder.Converted proposal, String branch, LongConsumer progress) {
         var schema =
-                new SchemaResource.SchemaRequest(
-                        branch,
-                        Schemas.print(proposal.schema()),
-                        request.graph(),
-                        Optional.empty(),
-                        Optional.empty());
-        Optional<OperationId> operation =
-                target.schemas().apply(principal, request.graph(), schema).operation();
+                new SchemaResource.Change(
+                        branch, Schemas.print(proposal.schema()), request.graph());
+        Optional<Operation> operation =
+                core.schemas()
+                        .apply(principal, request.graph(), schema, Optional.empty())
+                        .operation();
         if (operation.isEmpty()) {
             return;
         }
-        OperationId id = operation.get();
-        try (Store.Watch watch = target.operations().watch(principal, id)) {
-            Operation change = target.operations().show(principal, id);
+        var id = new OperationId(operation.get().id());
+        try (Store.Watch watch = core.operationResource().watch(principal, id)) {
+            Operation change = core.operationResource().show(principal, id);
             while (!change.ended()) {
                 folder.checkOpen();
                 progress.accept(0);
                 var _ = watch.await(CHECK);
-                change = target.operations().show(principal, id);
+                change = core.operationResource().show(principal, id);
             }
             if (!change.succeeded()) {
                 throw HedgerowException.of(
@@ -203,7 +188,7 @@ final class ImportLoad {
                                 request.progress().at(rows, bytes);
                             },
                             LoadRequest.Mode.MERGE);
-            return target.rows().load(principal, request.graph(), load);
+            return core.loads().load(principal, request.graph(), load);
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The converted rows cannot be read");
         } finally {

@@ -13,13 +13,13 @@ import dev.hedgerow.api.ImportEndpoints.OfImport;
 import dev.hedgerow.api.ImportEndpoints.ProposeImportRequest;
 import dev.hedgerow.api.ImportEndpoints.SendImportFileRequest;
 import dev.hedgerow.core.Call;
+import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Progress;
 import dev.hedgerow.core.Reply;
 import dev.hedgerow.core.Route;
-import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.files.RowWriter;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.imports.GraphFormat;
@@ -42,6 +42,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -59,6 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ImportRoutes {
     private static final String ACTION = "import files";
+    private static final Duration ANALYSIS_MAX = Duration.ofHours(1);
     private static final int ID_MAX = 64;
     private static final int SAMPLE = 5;
     private static final int NAME_CHARACTERS = 6;
@@ -66,16 +68,15 @@ final class ImportRoutes {
     private static final List<String> QUERIES =
             List.of("MATCH p = ()-->() RETURN p LIMIT 25", "MATCH (n) RETURN n LIMIT 25");
 
-    private final ImportLoad.Target target;
+    private final Core core;
+    private final ReviewResource reviews;
     private final ImportFolders folders;
     private final Ids ids;
 
-    private final Engine engine;
-
-    ImportRoutes(ImportLoad.Target target, Path uploads, Engine engine) {
-        this.engine = engine;
-        Environment environment = engine.environment();
-        this.target = target;
+    ImportRoutes(Core core, ReviewResource reviews, Path uploads) {
+        this.core = core;
+        this.reviews = reviews;
+        Environment environment = core.environment();
         this.folders = new ImportFolders(uploads, environment);
         this.ids = new Ids(environment);
     }
@@ -127,9 +128,10 @@ final class ImportRoutes {
                 "proposal",
                 progress ->
                         folder.use(() ->
-                                target.rows()
-                                        .analyze(
-                                                principal,
+                                core.queries()
+                                        .admit(
+                                                principal.account(),
+                                                ANALYSIS_MAX,
                                                 account ->
                                                         account.bind(() ->
                                                                 proposed(
@@ -201,7 +203,7 @@ final class ImportRoutes {
                 folder.proposeGraph((files, rows) ->
                         format == GraphFormat.CYPHER
                                 ? ScriptSandbox.run(
-                                        engine,
+                                        core.engine(),
                                         principal,
                                         files,
                                         rows,
@@ -350,9 +352,14 @@ final class ImportRoutes {
         try (var writer =
                 new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
             // the import changes the head, whatever is released
-            var head = target.rows().pin(principal, graph, ViewAddress.MAIN, false);
-            target.rows().export(principal, graph, head, writer);
-            return target.schemas().show(principal, graph, head.address(), false).schema();
+            var head = core.rows().pin(principal, graph, ViewAddress.MAIN, false);
+            core.rows().export(principal, graph, head, writer);
+            try (var view =
+                    core.authorizer()
+                            .graph(principal, Privilege.READ, ACTION, graph)
+                            .view(head.address())) {
+                return view.schema();
+            }
         } catch (IOException e) {
             throw HedgerowException.ofFile(e, "The rows of %s cannot be written".formatted(graph));
         }
@@ -374,7 +381,8 @@ final class ImportRoutes {
                                                     || grant.includesName(body.graph()));
                     var load =
                             new ImportLoad(
-                                    target,
+                                    core,
+                                    reviews,
                                     principal,
                                     folder,
                                     new ImportLoad.Request(

@@ -4,6 +4,7 @@ import dev.hedgerow.api.Excerpts;
 import dev.hedgerow.api.Review.LeaveOut;
 import dev.hedgerow.api.Review.LeftOut;
 import dev.hedgerow.api.Review.Trimmed;
+import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Captions;
@@ -15,6 +16,7 @@ import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.database.host.RequestOperation;
 import dev.hedgerow.graph.Branch;
@@ -29,7 +31,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.reviews.ReviewIndex.Row;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.OpenRow;
 import dev.hedgerow.schema.SchemaStep;
@@ -57,14 +58,29 @@ final class LeaveOuts {
 
     private final Core core;
     private final Events events;
-    private final ReviewUseCases reviews;
+    private final ReviewResource reviews;
     private final ReviewChanges changes;
 
-    LeaveOuts(Core core, Events events, ReviewUseCases reviews, ReviewChanges changes) {
+    LeaveOuts(Core core, Events events, ReviewResource reviews, ReviewChanges changes) {
         this.core = core;
         this.events = events;
         this.reviews = reviews;
         this.changes = changes;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(
+                                ReviewEndpoints.LEAVE_OUT,
+                                (call, request) ->
+                                        leaveOut(
+                                                call.principal(),
+                                                request.graph(),
+                                                request.review(),
+                                                request.body(),
+                                                call.key()))
+                        .needs(Privilege.APPROVE, ReviewAudit.LEAVE_OUT)
+                        .auditedByItself());
     }
 
     /** The rows that return to the base, and the first of them as text. */
@@ -81,14 +97,15 @@ final class LeaveOuts {
      */
     Trimmed leaveOut(
             Principal principal, String name, String id, LeaveOut request, Optional<String> key) {
-        Graph graph = core.authorizer().graph(principal, Privilege.APPROVE, "leave out rows", name);
-        Review review = reviews.find(graph, id);
+        Graph graph =
+                core.authorizer().graph(principal, Privilege.APPROVE, ReviewAudit.LEAVE_OUT, name);
+        StoredReview review = reviews.find(graph, id);
         var _ =
                 core.authorizer()
                         .branch(
                                 principal,
                                 Privilege.APPROVE,
-                                "leave out rows",
+                                ReviewAudit.LEAVE_OUT,
                                 name,
                                 review.into());
         core.authorizer().checkStorage(principal);
@@ -123,7 +140,7 @@ final class LeaveOuts {
                         principal,
                         graph,
                         id,
-                        ReviewUseCases.merge(review, reviews.decisions(graph, review)),
+                        review.merge(reviews.decisions(graph, review)),
                         into,
                         opened -> {
                             if (!opened.source().commit().equals(head)) {
@@ -139,8 +156,8 @@ final class LeaveOuts {
     }
 
     private static void validate(LeaveOut request) {
-        ReviewUseCases.limit(
-                "reason", request.reason().orElse("").strip(), ReviewUseCases.MESSAGE_MAX);
+        ReviewResource.limit(
+                "reason", request.reason().orElse("").strip(), ReviewResource.MESSAGE_MAX);
         if (request.ids().isEmpty() || request.ids().size() > IDS_MAX) {
             throw Call.invalid("Give 1 to %,d ids of rows or groups".formatted(IDS_MAX));
         }
@@ -148,11 +165,11 @@ final class LeaveOuts {
 
     /** The commit of the target with the effect that the caller has seen, if they name one. */
     private Optional<CommitTimestamp> seenTarget(
-            Principal principal, Graph graph, Review review, LeaveOut request) {
+            Principal principal, Graph graph, StoredReview review, LeaveOut request) {
         return request.ifDecisions()
                 .map(_ -> {
                     var decisions = reviews.decisions(graph, review);
-                    MergeRequest merge = ReviewUseCases.merge(review, decisions);
+                    MergeRequest merge = review.merge(decisions);
                     var effect = reviews.effects().require(principal, graph, review, merge);
                     new MergeRules.Seen(
                                     Optional.of(Parameters.commit(request.ifFrom())),
@@ -166,7 +183,7 @@ final class LeaveOuts {
     private Trimmed commit(
             Principal principal,
             Graph graph,
-            Review review,
+            StoredReview review,
             ViewAddress base,
             LeaveOut request,
             Plan plan,
@@ -187,7 +204,7 @@ final class LeaveOuts {
         Consumer<Transaction> inCommit =
                 tx -> {
                     core.accessTokens().requireNotRevoked(tx, principal);
-                    Review now = requireChangeable(tx, principal, graph, id);
+                    StoredReview now = requireChangeable(tx, principal, graph, id);
                     into.ifPresent(seen -> ReviewStore.bind(tx, events, graph.id(), now, seen));
                     ReviewNotes.putLeftOut(
                             tx, graph.id(), id, head, left, digest(principal, request));
@@ -213,7 +230,8 @@ final class LeaveOuts {
                 plan.dependentLines());
     }
 
-    private WriteOutcome revert(Principal principal, Graph graph, Review review, RevertTo revert) {
+    private WriteOutcome revert(
+            Principal principal, Graph graph, StoredReview review, RevertTo revert) {
         return RequestOperation.runIfLarge(
                 core.operations(),
                 principal.origin(),
@@ -231,10 +249,9 @@ final class LeaveOuts {
         return ChangedRow.id(principal.account() + request);
     }
 
-    private static Review requireChangeable(
+    private static StoredReview requireChangeable(
             Transaction tx, Principal principal, Graph graph, String id) {
-        Review review =
-                ReviewUseCases.requireOpen(ReviewStore.find(tx, graph.id(), id).orElseThrow());
+        StoredReview review = ReviewStore.find(tx, graph.id(), id).orElseThrow().requireOpen();
         Branch source = graph.findBranch(tx, review.from()).orElseThrow();
         // a review can also bring main to the branch of an agent, or the rebuild of a source to
         // main
@@ -266,7 +283,7 @@ final class LeaveOuts {
         return review;
     }
 
-    private static HedgerowException wrongState(Review review, String problem) {
+    private static HedgerowException wrongState(StoredReview review, String problem) {
         return HedgerowException.of(
                 Failure.WRONG_STATE,
                 "Nothing was left out: the branch %s %s".formatted(review.from(), problem));
@@ -274,7 +291,7 @@ final class LeaveOuts {
 
     private Plan plan(
             Graph graph,
-            Review review,
+            StoredReview review,
             ViewAddress at,
             ReviewChanges.Opened opened,
             List<String> ids) {
@@ -332,7 +349,7 @@ final class LeaveOuts {
      * default or other names, the row would get values that the review may never have shown.
      */
     private static void requireSameMeaning(
-            Review review, Set<EntityKey> keys, GraphView base, GraphView source) {
+            StoredReview review, Set<EntityKey> keys, GraphView base, GraphView source) {
         Set<String> redefined =
                 Schemas.compare(base.schema(), source.schema()).stream()
                         .<String>mapMulti((step, types) -> {

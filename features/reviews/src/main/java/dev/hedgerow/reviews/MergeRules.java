@@ -9,9 +9,7 @@ import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.MergeUseCases.Effect;
-import dev.hedgerow.reviews.ReviewUseCases.Decision;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.reviews.StoredReview.Decision;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,7 +20,7 @@ final class MergeRules {
 
     /** Why the protection of the target branch does not let the caller merge; empty if it does. */
     public static Optional<String> objection(
-            Principal principal, Graph graph, Review review, Effect effect) {
+            Principal principal, Graph graph, StoredReview review, Effect effect) {
         Branch.Rules rules = graph.branch(review.into()).rules();
         if (!rules.isProtected()
                 || Authorizer.allows(
@@ -47,7 +45,7 @@ final class MergeRules {
     }
 
     /** The tokens and agents of a user count as that user. */
-    static boolean isAuthor(String person, Graph graph, Review review) {
+    static boolean isAuthor(String person, Graph graph, StoredReview review) {
         Predicate<String> isOwn = actor -> Principal.person(actor).equals(person);
         return isOwn.test(review.author())
                 || graph.hasMissingCommitBy(isOwn, review.into(), review.from());
@@ -69,7 +67,7 @@ final class MergeRules {
          *
          * @throws HedgerowException PRECONDITION_FAILED
          */
-        CommitTimestamp commit(Review review) {
+        CommitTimestamp commit(StoredReview review) {
             if (from.isEmpty() && review.revised()) {
                 throw unseen(review, "was updated with other commits", "'ifFrom'");
             }
@@ -86,7 +84,7 @@ final class MergeRules {
                 ReviewEffects effects,
                 Principal principal,
                 Graph graph,
-                Review review,
+                StoredReview review,
                 MergeRequest merge,
                 Effect effect) {
             if (!effect.from().equals(commit(review))) {
@@ -112,11 +110,11 @@ final class MergeRules {
     }
 
     /** The failure of a merge whose source branch is not at the commit that the caller has seen. */
-    public static HedgerowException unseenCommits(Review review, CommitTimestamp head) {
+    public static HedgerowException unseenCommits(StoredReview review, CommitTimestamp head) {
         return unseen(review, "has new commits up to " + head, "'ifFrom'");
     }
 
-    private static HedgerowException unseen(Review review, String what, String field) {
+    private static HedgerowException unseen(StoredReview review, String what, String field) {
         return HedgerowException.of(
                 Failure.PRECONDITION_FAILED,
                 "The review %s %s; nothing was changed. Read it again: 'hedgerow review show' prints the command to use. In the API, send %s"
@@ -124,7 +122,8 @@ final class MergeRules {
     }
 
     /** Passes if the protection of the target branch lets the caller merge. */
-    static void requireAllowed(Principal principal, Graph graph, Review review, Effect effect) {
+    static void requireAllowed(
+            Principal principal, Graph graph, StoredReview review, Effect effect) {
         objection(principal, graph, review, effect)
                 .ifPresent(reason -> {
                     throw HedgerowException.of(Failure.FORBIDDEN, reason);

@@ -9,8 +9,6 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.MergeUseCases.Effect;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.store.Transaction;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -18,6 +16,7 @@ import java.util.function.Supplier;
 /** The entries of reviews and merges in the audit log. */
 record ReviewAudit(Core core) {
     static final String APPROVE = "approve a review";
+    static final String LEAVE_OUT = "leave out rows";
     static final String MERGE = "merge a review";
 
     /** What the rules of reviews answer. Conflicts and invalid rows are no matter of rights. */
@@ -43,18 +42,16 @@ record ReviewAudit(Core core) {
             String id,
             long rows,
             CommitTimestamp head) {
-        write(
-                tx,
-                principal,
-                "leave out rows",
-                graph,
-                id,
-                "%d of the rows of %s".formatted(rows, head));
+        write(tx, principal, LEAVE_OUT, graph, id, "%d of the rows of %s".formatted(rows, head));
     }
 
     /** The merge of a review, with its entries. */
     MergeRequest merging(
-            Principal principal, Graph graph, MergeRequest request, Review review, Effect effect) {
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            StoredReview review,
+            Effect effect) {
         return request.inCommit(
                 request.inCommit()
                         .andThen(tx -> {
@@ -84,7 +81,7 @@ record ReviewAudit(Core core) {
             Events events,
             Graph graph,
             String id,
-            ReviewUseCases.End end) {
+            StoredReview.End end) {
         if (end.commit().isEmpty()
                 && ReviewStore.find(tx, graph.id(), id)
                         .filter(each -> each.state().isOpen())

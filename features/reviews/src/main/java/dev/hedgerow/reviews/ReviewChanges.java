@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hedgerow.api.ChangeView;
 import dev.hedgerow.api.History;
+import dev.hedgerow.api.ReviewEndpoints;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewChangesRequest;
 import dev.hedgerow.api.ReviewEndpoints.ListReviewGroupsRequest;
 import dev.hedgerow.core.Call;
@@ -15,6 +16,7 @@ import dev.hedgerow.core.GraphViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.core.RowResource;
 import dev.hedgerow.core.RowViews;
 import dev.hedgerow.core.Turns;
@@ -33,7 +35,6 @@ import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
 import dev.hedgerow.reviews.ReviewIndex.Row;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.EdgeType;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.store.Key;
@@ -64,7 +65,7 @@ final class ReviewChanges {
     private static final long PAGE_BYTES = 8 << 20;
 
     private final Core core;
-    private final ReviewUseCases reviews;
+    private final ReviewResource reviews;
 
     // maintenance runs on the calling thread, which keeps simulations deterministic
     private final Cache<Version, ReviewIndex> indexes =
@@ -96,9 +97,19 @@ final class ReviewChanges {
         }
     }
 
-    ReviewChanges(Core core, ReviewUseCases reviews) {
+    ReviewChanges(Core core, ReviewResource reviews) {
         this.core = core;
         this.reviews = reviews;
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(
+                        ReviewEndpoints.LIST_REVIEW_CHANGES,
+                        (call, request) -> rows(call.principal(), request)),
+                Route.of(
+                        ReviewEndpoints.LIST_REVIEW_GROUPS,
+                        (call, request) -> groups(call.principal(), request)));
     }
 
     /** Runs work on the index of a merge, into the head of its target or an earlier commit. */
@@ -169,8 +180,8 @@ final class ReviewChanges {
             String id,
             Optional<String> into,
             BiFunction<Opened, MergeRequest, T> work) {
-        Review review = reviews.find(graph, id);
-        Optional<CommitTimestamp> merged = review.end().flatMap(ReviewUseCases.End::commit);
+        StoredReview review = reviews.find(graph, id);
+        Optional<CommitTimestamp> merged = review.end().flatMap(StoredReview.End::commit);
         if (merged.isPresent()) {
             // what it has changed is what its commit does to the state before, whichever commit of
             // the target a reader has seen while it was open
@@ -185,9 +196,7 @@ final class ReviewChanges {
                     Optional.of(new CommitTimestamp(merged.get().value() - 1)),
                     opened -> work.apply(opened, pick));
         }
-        MergeRequest merge =
-                ReviewUseCases.merge(
-                        ReviewUseCases.requireOpen(review), reviews.decisions(graph, review));
+        MergeRequest merge = review.requireOpen().merge(reviews.decisions(graph, review));
         return with(
                 principal,
                 graph,
@@ -206,7 +215,7 @@ final class ReviewChanges {
     History.Diff rows(Principal principal, ListReviewChangesRequest request) {
         Graph graph =
                 core.authorizer()
-                        .graph(principal, Privilege.READ, "read a review", request.graph());
+                        .graph(principal, Privilege.READ, ReviewResource.READ, request.graph());
         Difference.Selection selection = RowResource.selection(request.selection());
         if (request.group().isPresent()
                 && (selection.type().isPresent() || selection.kind().isPresent())) {
@@ -338,7 +347,7 @@ final class ReviewChanges {
     ChangeView.Groups groups(Principal principal, ListReviewGroupsRequest request) {
         Graph graph =
                 core.authorizer()
-                        .graph(principal, Privilege.READ, "read a review", request.graph());
+                        .graph(principal, Privilege.READ, ReviewResource.READ, request.graph());
         return with(
                 principal,
                 graph,

@@ -1,37 +1,56 @@
 package dev.hedgerow.reviews;
 
+import dev.hedgerow.api.Review;
 import dev.hedgerow.api.Review.Conflicts;
+import dev.hedgerow.api.Review.DecideConflict;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.DecideReviewRequest;
+import dev.hedgerow.api.ReviewEndpoints.ListReviewConflictsRequest;
+import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Commit.Difference;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.ReviewUseCases.Decision;
-import dev.hedgerow.reviews.ReviewUseCases.DecisionRequest;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
+import dev.hedgerow.reviews.StoredReview.Decision;
+import dev.hedgerow.store.Transaction;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The conflicts of reviews, and the decisions about them. */
-record ReviewConflicts(Core core, ReviewUseCases reviews) {
+record ReviewConflicts(Core core, ReviewResource reviews) {
+    private static final String DECIDE = "decide about conflicts";
     private static final int DECISIONS_MAX = 10_000;
 
+    List<Route> routes() {
+        return List.of(
+                Route.of(ReviewEndpoints.LIST_REVIEW_CONFLICTS, this::conflicts),
+                Route.of(ReviewEndpoints.DECIDE_REVIEW, this::decide)
+                        .needs(Privilege.APPROVE, DECIDE)
+                        .auditedByItself());
+    }
+
     /** A page of the conflicts of a review, each with its decision. */
-    Conflicts conflicts(
-            Principal principal, String graph, String id, Optional<String> after, int limit) {
-        Graph open = core.authorizer().graph(principal, Privilege.READ, "read a review", graph);
-        Review review = ReviewUseCases.requireOpen(reviews.find(open, id));
-        // most reviews have none, which their cached effect tells
-        Optional<MergeUseCases.Effect> clean =
+    private Conflicts conflicts(Call call, ListReviewConflictsRequest request) {
+        Principal principal = call.principal();
+        Graph open =
+                core.authorizer()
+                        .graph(principal, Privilege.READ, ReviewResource.READ, request.graph());
+        StoredReview review = reviews.find(open, request.review()).requireOpen();
+        // Most reviews have none, which their cached effect tells.
+        Optional<Effect> clean =
                 reviews.decisions(open, review).isEmpty()
                         ? reviews.effects()
-                                .of(principal, open, id, ReviewUseCases.merge(review, Map.of()))
+                                .of(principal, open, request.review(), review.merge(Map.of()))
                                 .filter(each ->
                                         each.conflicts() == 0 && each.violations().isEmpty())
                         : Optional.empty();
@@ -44,55 +63,69 @@ record ReviewConflicts(Core core, ReviewUseCases reviews) {
                     0,
                     Optional.empty());
         }
-        var listing = new MergePreview.Page(Difference.Selection.first(0), limit, after);
-        var request = MergeRequest.of(review.from(), review.into(), principal.actor());
+        var listing =
+                new MergePreview.Page(
+                        Difference.Selection.first(0),
+                        request.page().limit(),
+                        request.page().after());
+        var merge = MergeRequest.of(review.from(), review.into(), principal.actor());
         return ReviewViews.conflicts(
                 open.entry().name(),
-                core.engine()
-                        .charged(principal.account(), () -> open.previewMerge(request, listing)),
+                core.engine().charged(principal.account(), () -> open.previewMerge(merge, listing)),
                 reviews.decisions(open, review),
-                limit);
+                request.page().limit());
     }
 
     /**
-     * Stores decisions about conflicts. Each replaces the one before for the same conflict.
-     *
-     * @throws HedgerowException FORBIDDEN if the caller cannot write to the target branch
+     * Stores decisions about conflicts. Each replaces the one before, and {@code none} withdraws
+     * it.
      */
-    dev.hedgerow.api.Review decide(
-            Principal principal,
-            String graph,
-            String id,
-            List<DecisionRequest> decisions,
-            Optional<String> key) {
-        decisions.forEach(each -> MergeConflict.requireResolvable(each.conflict()));
+    private Review decide(Call call, DecideReviewRequest request) {
+        List<DecideConflict> given = request.body().resolutions();
+        var decisions = new LinkedHashMap<String, Optional<Decision>>();
+        for (DecideConflict each : given) {
+            MergeConflict.requireResolvable(each.conflict());
+            decisions.put(each.conflict(), decision(call.principal(), each));
+        }
         return reviews.change(
-                principal,
-                graph,
-                id,
-                new ReviewUseCases.Action("decide about conflicts", decisions.toString(), key),
+                call,
+                request.graph(),
+                request.review(),
+                DECIDE,
+                given.toString(),
                 (tx, changed) -> {
-                    for (DecisionRequest each : decisions) {
-                        if (each.choice().isEmpty()) {
-                            ReviewStore.delete(tx, changed.graph(), id, each.conflict());
-                        } else {
-                            var decision =
-                                    new Decision(
-                                            each.conflict(),
-                                            each.digest(),
-                                            each.choice().get(),
-                                            principal.actor(),
-                                            core.environment().clock().instant());
-                            ReviewStore.put(tx, changed.graph(), id, decision);
-                        }
-                    }
-                    if (ReviewStore.decisions(tx, changed.graph(), id).size() > DECISIONS_MAX) {
-                        throw HedgerowException.of(
-                                Failure.LIMIT_EXCEEDED,
-                                "A review has at most %,d decisions: merge with a policy for the others"
-                                        .formatted(DECISIONS_MAX));
-                    }
+                    store(tx, changed.graph(), request.review(), decisions);
                     return changed.review();
                 });
+    }
+
+    private Optional<Decision> decision(Principal principal, DecideConflict given) {
+        if (given.take().filter("none"::equals).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Decision(
+                        given.conflict(),
+                        given.digest(),
+                        MergeResource.choice(given.take(), given.value()),
+                        principal.actor(),
+                        core.environment().clock().instant()));
+    }
+
+    private static void store(
+            Transaction tx,
+            GraphId graph,
+            String review,
+            Map<String, Optional<Decision>> decisions) {
+        decisions.forEach((conflict, decision) ->
+                decision.ifPresentOrElse(
+                        each -> ReviewStore.put(tx, graph, review, each),
+                        () -> ReviewStore.delete(tx, graph, review, conflict)));
+        if (ReviewStore.decisions(tx, graph, review).size() > DECISIONS_MAX) {
+            throw HedgerowException.of(
+                    Failure.LIMIT_EXCEEDED,
+                    "A review has at most %,d decisions: merge with a policy for the others"
+                            .formatted(DECISIONS_MAX));
+        }
     }
 }

@@ -23,8 +23,6 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.query.Comparison;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
-import dev.hedgerow.reviews.MergeUseCases.Effect;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.Schema;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +104,7 @@ final class ReviewEffects {
      * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE if the schemas cannot be merged;
      *     HISTORY_GONE
      */
-    Effect require(Principal principal, Graph graph, Review review, MergeRequest merge) {
+    Effect require(Principal principal, Graph graph, StoredReview review, MergeRequest merge) {
         Effect effect =
                 of(principal, graph, review.id(), merge, true)
                         .orElseThrow(() ->
@@ -170,7 +168,7 @@ final class ReviewEffects {
     }
 
     /** Whether the effect was slow and must be computed again, which would stall a list. */
-    boolean isCostly(Graph graph, Review review) {
+    boolean isCostly(Graph graph, StoredReview review) {
         Kept last = kept.getIfPresent(new Key(graph.id(), review.id()));
         BiPredicate<String, CommitTimestamp> isAt =
                 (branch, commit) ->
@@ -191,7 +189,11 @@ final class ReviewEffects {
      * a commit of another review, until the target moves.
      */
     boolean isAsOpened(
-            Principal principal, Graph graph, Review review, MergeRequest merge, Effect effect) {
+            Principal principal,
+            Graph graph,
+            StoredReview review,
+            MergeRequest merge,
+            Effect effect) {
         if (effect.into().equals(review.intoCommit())) {
             return true;
         }

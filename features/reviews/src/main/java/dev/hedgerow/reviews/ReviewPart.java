@@ -41,7 +41,7 @@ record ReviewPart(Core core, Events events, ReviewChanges indexes) implements Gr
     @Override
     public void branchDeleted(Transaction tx, GraphId graph, String branch, String actor) {
         var end =
-                new ReviewUseCases.End(
+                new StoredReview.End(
                         actor,
                         core.environment().clock().instant(),
                         Optional.empty(),

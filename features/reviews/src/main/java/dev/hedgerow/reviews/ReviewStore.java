@@ -10,11 +10,10 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.reviews.ReviewUseCases.Decision;
-import dev.hedgerow.reviews.ReviewUseCases.End;
-import dev.hedgerow.reviews.ReviewUseCases.Return;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
-import dev.hedgerow.reviews.ReviewUseCases.State;
+import dev.hedgerow.reviews.StoredReview.Decision;
+import dev.hedgerow.reviews.StoredReview.End;
+import dev.hedgerow.reviews.StoredReview.Return;
+import dev.hedgerow.reviews.StoredReview.State;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -48,18 +47,19 @@ final class ReviewStore {
     private ReviewStore() {}
 
     /** Reviews, and the position of the next page; empty on the last one. */
-    public record Found(List<Review> reviews, Optional<String> next) {
+    public record Found(List<StoredReview> reviews, Optional<String> next) {
         public Found {
             reviews = List.copyOf(reviews);
         }
     }
 
-    public static Optional<Review> find(Reader reader, GraphId graph, String id) {
+    public static Optional<StoredReview> find(Reader reader, GraphId graph, String id) {
         return reader.get(key(graph, id)).map(ReviewStore::decode);
     }
 
     /** The review of two branches that has not ended. */
-    public static Optional<Review> open(Reader reader, GraphId graph, String from, String into) {
+    public static Optional<StoredReview> open(
+            Reader reader, GraphId graph, String from, String into) {
         return reader.get(open(graph, from, into))
                 .flatMap(entry -> find(reader, graph, entry.tuple().string(0)));
     }
@@ -77,11 +77,11 @@ final class ReviewStore {
             int limit) {
         KeyRange all = changes(graph);
         KeyRange rest = before.map(id -> all.before(key(graph, id))).orElse(all);
-        var found = new ArrayList<Review>();
+        var found = new ArrayList<StoredReview>();
         for (int searched = 0; searched < SEARCHED_MAX; searched += SCANNED) {
             List<Reader.Entry> page = reader.scan(rest, SCANNED, Reader.Direction.DESCENDING);
             for (Reader.Entry entry : page) {
-                Review review = decode(entry);
+                StoredReview review = decode(entry);
                 if (state.filter(wanted -> wanted != review.state()).isEmpty()) {
                     found.add(review);
                     if (found.size() == limit) {
@@ -116,7 +116,7 @@ final class ReviewStore {
     }
 
     /** Writes a review. A new state, or a request for another commit, is an event. */
-    public static void put(Transaction tx, Events events, GraphId graph, Review review) {
+    public static void put(Transaction tx, Events events, GraphId graph, StoredReview review) {
         if (find(tx, graph, review.id())
                 .filter(old ->
                         old.state() == review.state() && old.commit().equals(review.commit()))
@@ -169,7 +169,7 @@ final class ReviewStore {
      *
      * @throws HedgerowException BRANCH_NOT_FOUND
      */
-    public static String ask(Transaction tx, Events events, Graph graph, Review asked) {
+    public static String ask(Transaction tx, Events events, Graph graph, StoredReview asked) {
         for (String branch : List.of(asked.from(), asked.into())) {
             // the read conflicts with a deletion, which closes the reviews of the branch
             if (graph.findBranch(tx, branch).isEmpty()) {
@@ -177,10 +177,10 @@ final class ReviewStore {
                         Failure.BRANCH_NOT_FOUND, "The graph has no branch '%s'".formatted(branch));
             }
         }
-        Review review =
+        StoredReview review =
                 open(tx, graph.id(), asked.from(), asked.into())
                         .map(known ->
-                                new Review(
+                                new StoredReview(
                                         known.id(),
                                         asked.from(),
                                         asked.into(),
@@ -202,12 +202,16 @@ final class ReviewStore {
 
     /** Binds the merges that name no digest to the effect on another commit of the target. */
     static void bind(
-            Transaction tx, Events events, GraphId graph, Review review, CommitTimestamp into) {
+            Transaction tx,
+            Events events,
+            GraphId graph,
+            StoredReview review,
+            CommitTimestamp into) {
         put(
                 tx,
                 events,
                 graph,
-                new Review(
+                new StoredReview(
                         review.id(),
                         review.from(),
                         review.into(),
@@ -226,7 +230,7 @@ final class ReviewStore {
     /** Records the merge of a review. Returns false if it had ended. */
     public static boolean merged(Transaction tx, Events events, Graph of, String id, End end) {
         GraphId graph = of.id();
-        Optional<Review> open = find(tx, graph, id).filter(review -> review.state().isOpen());
+        Optional<StoredReview> open = find(tx, graph, id).filter(review -> review.state().isOpen());
         open.ifPresent(review -> {
             put(tx, events, graph, review.ended(State.MERGED, end));
             // a merge that the branch's own agent may make ends no hold
@@ -292,7 +296,7 @@ final class ReviewStore {
     /**
      * A digest of what a reviewer has seen besides the commit.
      *
-     * @param changes {@link MergeUseCases.Effect#changes}
+     * @param changes {@link Effect#changes}
      */
     public static String digest(Map<String, Decision> decisions, String changes) {
         Tuple all =
@@ -362,7 +366,7 @@ final class ReviewStore {
         return KeyRange.below(SERVICE, Tuple.of("review-decision", graph.value(), review));
     }
 
-    private static Review decode(Reader.Entry entry) {
+    private static StoredReview decode(Reader.Entry entry) {
         Tuple row = entry.tuple();
         Optional<End> end =
                 row.isNull(7)
@@ -383,7 +387,7 @@ final class ReviewStore {
                                         row.string(11),
                                         Instant.ofEpochMilli(row.number(12)),
                                         row.string(13)));
-        return new Review(
+        return new StoredReview(
                 entry.key().tuple().string(2),
                 row.string(0),
                 row.string(1),

@@ -9,7 +9,7 @@ import dev.hedgerow.graph.MergeConflict;
 import dev.hedgerow.graph.MergePreview;
 import dev.hedgerow.graph.MergeRequest.Resolution;
 import dev.hedgerow.kernel.CommitTimestamp;
-import dev.hedgerow.reviews.ReviewUseCases.End;
+import dev.hedgerow.reviews.StoredReview.End;
 import dev.hedgerow.store.Reader;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class ReviewViews {
     static Review review(
             Reader now,
             Graph graph,
-            ReviewUseCases.Review review,
+            StoredReview review,
             Optional<Review.Effect> effect,
             boolean isWhole,
             Optional<Review.Approvals> approvals) {
@@ -59,7 +59,7 @@ final class ReviewViews {
                 review.state().isOpen()
                         ? ReviewNotes.notAutomatic(now, graph.id(), review.id())
                         : Optional.empty(),
-                isWhole && review.state() == ReviewUseCases.State.MERGED
+                isWhole && review.state() == StoredReview.State.MERGED
                         ? ReviewNotes.merged(now, graph.id(), review.id())
                         : approvals);
     }
@@ -68,8 +68,7 @@ final class ReviewViews {
      * @param decisions the digest of the decisions that the effect includes
      * @param objection why the protection of the target branch does not let the caller merge
      */
-    static Review.Effect effect(
-            MergeUseCases.Effect effect, String decisions, Optional<String> objection) {
+    static Review.Effect effect(Effect effect, String decisions, Optional<String> objection) {
         return new Review.Effect(
                 effect.from().toString(),
                 effect.into().toString(),
@@ -97,7 +96,7 @@ final class ReviewViews {
     static Review.Conflicts conflicts(
             String graph,
             MergePreview preview,
-            Map<String, ReviewUseCases.Decision> decisions,
+            Map<String, StoredReview.Decision> decisions,
             int limit) {
         List<MergeConflict> conflicts = preview.conflicts();
         return new Review.Conflicts(
@@ -112,7 +111,7 @@ final class ReviewViews {
     }
 
     private static Review.ReviewConflict conflict(
-            MergeConflict conflict, Map<String, ReviewUseCases.Decision> decisions) {
+            MergeConflict conflict, Map<String, StoredReview.Decision> decisions) {
         return new Review.ReviewConflict(
                 ConflictViews.conflict(conflict),
                 Optional.ofNullable(decisions.get(conflict.id()))
@@ -120,7 +119,7 @@ final class ReviewViews {
                         .map(ReviewViews::decision));
     }
 
-    private static Review.Decision decision(ReviewUseCases.Decision decision) {
+    private static Review.Decision decision(StoredReview.Decision decision) {
         String take =
                 switch (decision.choice()) {
                     case Resolution.Ours _ -> "ours";

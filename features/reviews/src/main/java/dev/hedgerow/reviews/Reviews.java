@@ -1,6 +1,5 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.Authorizer;
 import dev.hedgerow.core.BranchExpiry;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 /** Merges, reviews, stored queries and checks, releases, and imports that end in a review. */
 public final class Reviews implements Feature {
     private final Checks checks;
-    private final ReviewUseCases reviews;
+    private final ReviewResource reviews;
     private final Promotions promotions;
     private final ReviewPart part;
     private final BranchExpiry expiry;
@@ -27,45 +26,32 @@ public final class Reviews implements Feature {
      * @param uploads for the files of imports; empty when the node starts
      */
     public Reviews(Core core, Events events, Path uploads) {
-        Authorizer authorizer = core.authorizer();
-        checks = new Checks(core.queries(), authorizer);
-        reviews = new ReviewUseCases(core, authorizer, core.once(), checks, events);
+        checks = new Checks(core.queries(), core.authorizer());
+        reviews = new ReviewResource(core, checks, events);
         promotions = new Promotions(core, checks);
         var changes = new ReviewChanges(core, reviews);
         part = new ReviewPart(core, events, changes);
         expiry = core.branches().expiry();
         core.branches().include(part);
         core.actions().add("promote", promotions, promotions::request);
-        var merges = new MergeUseCases(core, authorizer, reviews, core.branches(), checks);
+        var merges = new MergeResource(core, reviews, checks);
         automatic = new AutomaticMerges(core, reviews, merges);
-        var stored = new GraphQueryUseCases(core, authorizer, reviews);
-        var releases = new ReleaseUseCases(core, authorizer, core.once(), promotions);
-        var target =
-                new ImportLoad.Target(
-                        core.catalog(),
-                        core.branches(),
-                        core.schemas(),
-                        core.rows(),
-                        reviews,
-                        core.operationResource());
         routes =
                 Feature.join(
                         Stream.of(
-                                new MergeRoutes(core.rows(), merges, new ReviewAudit(core))
-                                        .routes(),
-                                new ReviewRoutes(
-                                                core,
-                                                reviews,
-                                                merges,
-                                                changes,
-                                                new LeaveOuts(core, events, reviews, changes),
-                                                automatic)
-                                        .routes(),
+                                merges.routes(),
+                                reviews.routes(automatic),
+                                changes.routes(),
+                                new LeaveOuts(core, events, reviews, changes).routes(),
+                                new ReviewConflicts(core, reviews).routes(),
+                                new Undos(core, reviews).routes(),
                                 new RuleRoutes(core).routes(),
-                                new GraphQueryRoutes(stored, core.cypher()).routes(),
-                                new ReleaseRoutes(releases, core.operationResource()).routes(),
-                                new LockRoutes(releases).routes(),
-                                new ImportRoutes(target, uploads, core.engine()).routes()));
+                                new StoredQueryResource(core).routes(),
+                                new ComparisonResource(core, reviews).routes(),
+                                new ReleaseResource(core, promotions).routes(),
+                                new LockResource(core.authorizer(), core.queries().locks())
+                                        .routes(),
+                                new ImportRoutes(core, reviews, uploads).routes()));
     }
 
     @Override
@@ -95,7 +81,7 @@ public final class Reviews implements Feature {
         return checks;
     }
 
-    public ReviewUseCases reviews() {
+    public ReviewResource reviews() {
         return reviews;
     }
 

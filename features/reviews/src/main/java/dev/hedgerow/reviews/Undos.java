@@ -1,29 +1,42 @@
 package dev.hedgerow.reviews;
 
-import dev.hedgerow.core.BranchResource;
+import dev.hedgerow.api.Review;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.OfReview;
+import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.Permissions;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Commit;
 import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.MergeRequest;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.reviews.ReviewUseCases.Review;
 import dev.hedgerow.schema.SchemaStep;
 import dev.hedgerow.schema.Schemas;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /** Undoes the merge of a review with another review, from a branch that its caller may write. */
-record Undos(Core core, ReviewUseCases reviews) {
+record Undos(Core core, ReviewResource reviews) {
+    private static final String ACTION = "undo a merge";
     private static final String UNDO = "undo/";
     private static final int SUFFIX_BYTES = 4;
     private static final int NAME_MAX = 100;
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(ReviewEndpoints.UNDO_REVIEW, this::undo)
+                        .needs(Privilege.WRITE, ACTION)
+                        .auditedByItself());
+    }
 
     /**
      * Opens a review that undoes the merge of another one. Its branch starts at the merge, and has
@@ -32,13 +45,15 @@ record Undos(Core core, ReviewUseCases reviews) {
      *
      * @throws HedgerowException WRONG_STATE if the review has no merge; HISTORY_GONE
      */
-    dev.hedgerow.api.Review undo(
-            Principal principal, String graph, String id, Optional<String> key) {
-        Graph open = core.authorizer().graph(principal, Privilege.WRITE, "undo a merge", graph);
-        Review review = reviews.find(open, id);
+    private Review undo(Call call, OfReview request) {
+        Principal principal = call.principal();
+        String graph = request.graph();
+        String id = request.review();
+        Graph open = core.authorizer().graph(principal, Privilege.WRITE, ACTION, graph);
+        StoredReview review = reviews.find(open, id);
         CommitTimestamp merge =
                 review.end()
-                        .flatMap(ReviewUseCases.End::commit)
+                        .flatMap(StoredReview.End::commit)
                         .orElseThrow(() ->
                                 HedgerowException.of(
                                         Failure.WRONG_STATE,
@@ -58,20 +73,25 @@ record Undos(Core core, ReviewUseCases reviews) {
                     "The merge of %s wrote no row, and an undo leaves the schema as it is: use 'hedgerow schema apply'"
                             .formatted(id));
         }
-        String branch = name(principal, open, id, key);
+        String branch = name(principal, open, id, call.key());
         createBranch(principal, graph, branch, merge);
         CommitTimestamp before = previous.id();
-        String title = Review.title("Undo: " + review.title(), branch);
+        String title = StoredReview.title("Undo: " + review.title(), branch);
         var revert =
-                new BranchResource.RevertTo(
-                        branch, before.toString(), Optional.empty(), title, Optional.empty());
-        var _ = core.branches().revertTo(principal, graph, revert, _ -> {});
+                new MergeRequest.RevertTo(
+                        branch,
+                        new ViewAddress.AtCommit(before),
+                        Optional.empty(),
+                        title,
+                        principal.actor(),
+                        Optional.empty());
+        var _ = core.commits().revertTo(principal, graph, revert, before.toString(), _ -> {});
         String message =
                 "Restores the rows that the merge %s of %s changed. The schema %s."
                         .formatted(merge, review.from(), schemaStays ? "stays" : "returns too");
-        var request =
-                new ReviewUseCases.OpenRequest(branch, review.into(), Optional.of(title), message);
-        return reviews.open(principal, graph, request, key);
+        var undo =
+                new ReviewResource.OpenRequest(branch, review.into(), Optional.of(title), message);
+        return reviews.open(principal, graph, undo, call.key());
     }
 
     /** A repeated request continues with the branch. */
@@ -79,7 +99,7 @@ record Undos(Core core, ReviewUseCases reviews) {
             Principal principal, String graph, String branch, CommitTimestamp from) {
         try {
             var at = new ViewAddress.AtCommit(from);
-            var _ = core.branches().create(principal, graph, branch, at, Optional.empty());
+            core.branches().create(principal, graph, branch, at);
         } catch (HedgerowException e) {
             if (e.failure() != Failure.ALREADY_EXISTS) {
                 throw e;

@@ -31,7 +31,7 @@ import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.reviews.Checks;
-import dev.hedgerow.reviews.ReviewUseCases;
+import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.sources.SourceStore.Checkpoint;
@@ -393,7 +393,7 @@ final class Rebuild {
                             .open(
                                     principal,
                                     id,
-                                    new ReviewUseCases.OpenRequest(
+                                    new ReviewResource.OpenRequest(
                                             branch,
                                             Branch.MAIN,
                                             Optional.of("A snapshot of the source fails a check"),

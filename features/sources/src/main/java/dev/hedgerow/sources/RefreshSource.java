@@ -13,7 +13,7 @@ import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
 import dev.hedgerow.reviews.Checks;
 import dev.hedgerow.reviews.Promotions;
-import dev.hedgerow.reviews.ReviewUseCases;
+import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.sources.SourceStore.Backoff;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -28,7 +28,7 @@ import java.util.Set;
 record RefreshSource(
         SourceContext context,
         BranchResource branches,
-        ReviewUseCases reviews,
+        ReviewResource reviews,
         Checks checks,
         Promotions promotions)
         implements OperationType<RefreshSource.Request> {

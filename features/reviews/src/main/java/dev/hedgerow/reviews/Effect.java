@@ -1,0 +1,72 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.graph.Counts;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Violation;
+import dev.hedgerow.schema.SchemaStep;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the merge of a review would do now, with its decisions.
+ *
+ * @param from the head of the merged branch
+ * @param into the head of the target branch
+ * @param conflicts without a decision that applies
+ * @param violations why the merge would be refused otherwise
+ * @param checks of the target branch, on the result
+ * @param changedChecks the names of checks that the merge adds, alters or removes, or whose names
+ *     or search indexes it changes
+ * @param schema how the merge changes the schema
+ * @param brokenQueries the names of the graph's queries that run now and would fail afterwards
+ * @param changes the digest of the changed rows and the schema steps; empty if it {@link
+ *     #isRefused}
+ */
+record Effect(
+        CommitTimestamp from,
+        CommitTimestamp into,
+        Counts counts,
+        long conflicts,
+        List<Violation> violations,
+        Checks.Result checks,
+        List<String> changedChecks,
+        List<SchemaStep> schema,
+        List<String> brokenQueries,
+        String changes) {
+    public Effect {
+        violations = List.copyOf(violations);
+
+        changedChecks = List.copyOf(changedChecks);
+        schema = List.copyOf(schema);
+        brokenQueries = List.copyOf(brokenQueries);
+    }
+
+    /** Whether not even a preview was possible. The only violation says why. */
+    boolean isRefused() {
+        return changes.isEmpty();
+    }
+
+    Effect with(Checks.Result result) {
+        return new Effect(
+                from,
+                into,
+                counts,
+                conflicts,
+                violations,
+                result,
+                changedChecks,
+                schema,
+                brokenQueries,
+                changes);
+    }
+
+    /** The checks that have rows on the result, or cannot run on it. */
+    public List<String> failedChecks() {
+        return checks.failed();
+    }
+
+    /** Why checks cannot run, by name. */
+    public Map<String, String> checksNotRun() {
+        return checks.notRun();
+    }
+}

@@ -1,0 +1,600 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.api.Endpoint;
+import dev.hedgerow.api.History;
+import dev.hedgerow.api.History.Merge;
+import dev.hedgerow.api.History.PreviewMerge;
+import dev.hedgerow.api.MergeEndpoints;
+import dev.hedgerow.api.MergeEndpoints.PickRequest;
+import dev.hedgerow.api.MergeEndpoints.PreviewPickRequest;
+import dev.hedgerow.api.MergeEndpoints.UnifyDuplicatesRequest;
+import dev.hedgerow.api.Review.MergeReview;
+import dev.hedgerow.api.ReviewEndpoints;
+import dev.hedgerow.api.ReviewEndpoints.MergeReviewRequest;
+import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Call;
+import dev.hedgerow.core.CommitGuard;
+import dev.hedgerow.core.Core;
+import dev.hedgerow.core.GraphViews;
+import dev.hedgerow.core.Parameters;
+import dev.hedgerow.core.Principal;
+import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Progress;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.Route;
+import dev.hedgerow.core.RowViews;
+import dev.hedgerow.core.ValueTexts;
+import dev.hedgerow.graph.Branch;
+import dev.hedgerow.graph.Graph;
+import dev.hedgerow.graph.IdempotencyKey;
+import dev.hedgerow.graph.MergeConflict;
+import dev.hedgerow.graph.MergeOutcome;
+import dev.hedgerow.graph.MergePreview;
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Source;
+import dev.hedgerow.graph.WriteRequest;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import dev.hedgerow.store.Transaction;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Previews and executes three-way merges: of a branch, of a review, and of one commit as a revert
+ * or a cherry-pick.
+ */
+final class MergeResource {
+    private static final String UNIFY_DUPLICATES = "unify duplicates";
+    private static final String PREVIEW_MERGE = "preview a merge";
+
+    /** How often a merge of a review starts again after commits on its branches. */
+    private static final int ATTEMPTS = 10;
+
+    /** A condition that no branch satisfies. */
+    private static final MergeRequest.Heads NEVER =
+            MergeRequest.Heads.into(Optional.of(CommitTimestamp.ZERO));
+
+    private final Core core;
+    private final Authorizer authorizer;
+    private final ReviewResource reviews;
+    private final Checks checks;
+    private final MergeTurns turns;
+
+    private final ReviewAudit audit;
+
+    MergeResource(Core core, ReviewResource reviews, Checks checks) {
+        this.core = core;
+        this.authorizer = core.authorizer();
+        this.reviews = reviews;
+        this.checks = checks;
+        this.turns = new MergeTurns(core);
+        this.audit = new ReviewAudit(core);
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.replying(
+                                MergeEndpoints.MERGE,
+                                (call, request) ->
+                                        merge(call, request.graph(), Source.BRANCH, request.body()))
+                        .needs(Privilege.WRITE, Source.BRANCH.verb())
+                        .auditedByItself(),
+                Route.of(
+                        MergeEndpoints.PREVIEW_MERGE,
+                        (call, request) ->
+                                preview(call, request.graph(), Source.BRANCH, request.body())),
+                Route.replying(ReviewEndpoints.MERGE_REVIEW, this::mergeReview)
+                        .needs(Privilege.APPROVE, Source.BRANCH.verb())
+                        .auditedByItself(),
+                Route.of(MergeEndpoints.UNIFY_DUPLICATES, this::unify)
+                        .needs(Privilege.WRITE, UNIFY_DUPLICATES)
+                        .onlyCommits(),
+                pick(MergeEndpoints.REVERT, Source.REVERT),
+                previewPick(MergeEndpoints.PREVIEW_REVERT, Source.REVERT),
+                pick(MergeEndpoints.CHERRY_PICK, Source.CHERRY_PICK),
+                previewPick(MergeEndpoints.PREVIEW_CHERRY_PICK, Source.CHERRY_PICK));
+    }
+
+    private Route pick(Endpoint<PickRequest, ?> endpoint, Source source) {
+        return Route.replying(
+                        endpoint,
+                        (call, request) ->
+                                merge(call, request.graph(), source, asMerge(request.body())))
+                .needs(Privilege.WRITE, source.verb())
+                .onlyCommits();
+    }
+
+    private static Merge asMerge(History.Pick pick) {
+        return new Merge(
+                pick.commit(),
+                pick.on(),
+                pick.resolutions(),
+                pick.policy(),
+                Optional.empty(),
+                pick.ifHead(),
+                pick.message());
+    }
+
+    private Route previewPick(
+            Endpoint<PreviewPickRequest, History.MergePreview> endpoint, Source source) {
+        return Route.of(
+                endpoint,
+                (call, request) -> preview(call, request.graph(), source, asMerge(request.body())));
+    }
+
+    private static PreviewMerge asMerge(History.PreviewPick pick) {
+        return new PreviewMerge(
+                pick.commit(),
+                pick.on(),
+                Optional.empty(),
+                Optional.empty(),
+                pick.limit(),
+                pick.after());
+    }
+
+    private History.MergePreview preview(
+            Call call, String graph, Source source, PreviewMerge body) {
+        Principal principal = call.principal();
+        String into = Parameters.branch(body.into());
+        int limit = body.limit().orElse(MergeConflict.LISTED_MAX);
+        if (limit < 0 || limit > MergeConflict.LISTED_MAX) {
+            throw Call.invalid("'limit' is 0 to %d".formatted(MergeConflict.LISTED_MAX));
+        }
+        var listing = new MergePreview.Page(MergePreview.Page.FIRST.changes(), limit, body.after());
+        MergeRequest.Heads heads = heads(body.ifFrom(), body.ifHead());
+        Graph open = authorizer.graph(principal, Privilege.READ, PREVIEW_MERGE, graph);
+        var request = MergeRequest.of(body.from(), into, principal.actor()).source(source);
+        MergePreview preview = preview(principal, open, request, listing.visible());
+        checkHead(into, preview.into(), heads.into());
+        checkHead(body.from(), preview.from(), heads.from());
+        List<MergeConflict> conflicts = preview.conflicts();
+        return new History.MergePreview(
+                open.entry().name(),
+                body.from(),
+                into,
+                preview.from().toString(),
+                preview.into().toString(),
+                GraphViews.counts(preview.counts()),
+                core.rows()
+                        .captioned(
+                                principal,
+                                graph,
+                                preview.changes(),
+                                List.of(preview.from(), preview.into())),
+                preview.schemaSteps().stream()
+                        .map(step -> ValueTexts.visible(step.description()))
+                        .toList(),
+                conflicts.stream().map(ConflictViews::conflict).toList(),
+                preview.inConflict(),
+                preview.violations(),
+                preview.isTruncated(),
+                conflicts.size() == limit && limit > 0
+                        ? Optional.of(conflicts.getLast().id())
+                        : Optional.empty());
+    }
+
+    private MergePreview preview(
+            Principal principal, Graph graph, MergeRequest request, MergePreview.Page listing) {
+        return core.engine()
+                .charged(principal.account(), () -> graph.previewMerge(request, listing));
+    }
+
+    private static MergeRequest.Heads heads(Optional<String> from, Optional<String> into) {
+        return new MergeRequest.Heads(from.map(Parameters::commit), into.map(Parameters::commit));
+    }
+
+    private static void checkHead(
+            String branch, CommitTimestamp head, Optional<CommitTimestamp> requested) {
+        if (requested.isPresent() && !requested.get().equals(head)) {
+            throw ConflictViews.moved(branch, head);
+        }
+    }
+
+    /**
+     * Gives the nodes of a branch the ids of their duplicates in the target branch, with one commit
+     * on the former. It takes a limited number, so callers repeat it until it changes nothing.
+     *
+     * @throws HedgerowException PRECONDITION_FAILED if the branch gets a commit meanwhile
+     */
+    private WriteResult unify(Call call, UnifyDuplicatesRequest request) {
+        Principal principal = call.principal();
+        String from = request.body().from();
+        String into = Parameters.branch(request.body().into());
+        Graph open = authorizer.commit(principal, UNIFY_DUPLICATES, request.graph(), from);
+        var write =
+                new WriteRequest(
+                        from,
+                        List.of(),
+                        Optional.empty(),
+                        request.body().message().orElse("Unify duplicates with " + into),
+                        principal.actor(),
+                        core.once().commitKey(principal, call.key()));
+        return RowViews.written(
+                open,
+                from,
+                authorizer
+                        .guard(principal, open, from)
+                        .around(() -> core.engine().unify(principal.account(), open, into, write)));
+    }
+
+    private Reply merge(Call call, String graph, Source source, Merge body) {
+        String into = Parameters.branch(body.into());
+        Principal principal = call.principal();
+        var request =
+                new MergeRequest(
+                        source,
+                        body.from(),
+                        into,
+                        resolutions(principal, graph, source, body, into),
+                        body.policy().flatMap(MergeResource::policy),
+                        heads(body.ifFrom(), body.ifHead()),
+                        body.message().orElse(""),
+                        principal.actor(),
+                        core.once().commitKey(principal, call.key()));
+        return Progress.written(
+                call,
+                progress ->
+                        audit.refusable(
+                                principal,
+                                source.verb(),
+                                graph,
+                                into,
+                                () -> merge(principal, graph, request, progress)));
+    }
+
+    private static Optional<MergeRequest.Resolution> policy(String word) {
+        return switch (word) {
+            case "manual" -> Optional.empty();
+            case "ours" -> Optional.of(new MergeRequest.Resolution.Ours());
+            case "theirs" -> Optional.of(new MergeRequest.Resolution.Theirs());
+            default ->
+                    throw Call.invalid(
+                            "'%s' is not a policy: expected manual, ours or theirs"
+                                    .formatted(word));
+        };
+    }
+
+    /**
+     * The resolutions by the id of the conflict. The request names the entity instead. For a large
+     * merge, not all conflicts are listed, so a resolution without a listed conflict is taken as it
+     * is.
+     */
+    private Map<String, MergeRequest.Resolution> resolutions(
+            Principal principal, String graph, Source source, Merge body, String into) {
+        var resolutions = new LinkedHashMap<String, MergeRequest.Resolution>();
+        List<History.Resolution> settled = body.resolutions().orElse(List.of());
+        if (settled.isEmpty()) {
+            return resolutions;
+        }
+        Graph open = authorizer.graph(principal, Privilege.READ, PREVIEW_MERGE, graph);
+        var request = MergeRequest.of(body.from(), into, principal.actor()).source(source);
+        MergePreview preview = preview(principal, open, request, MergePreview.Page.FIRST.visible());
+        Set<String> listed =
+                preview.conflicts().stream().map(MergeConflict::id).collect(Collectors.toSet());
+        boolean all = preview.inConflict() == listed.size();
+        for (History.Resolution each : settled) {
+            String id = each.entity() + each.property().map(name -> "." + name).orElse("");
+            MergeConflict.requireResolvable(id);
+            // In an open graph, :Label.property stands for many conflicts.
+            boolean isListed =
+                    listed.contains(id)
+                            || (id.startsWith(":")
+                                    && preview.conflicts().stream()
+                                            .anyMatch(conflict ->
+                                                    conflict.row()
+                                                                    .filter(row ->
+                                                                            row.labels()
+                                                                                    .contains(
+                                                                                            each.entity()
+                                                                                                    .substring(
+                                                                                                            1)))
+                                                                    .isPresent()
+                                                            && conflict.property()
+                                                                    .equals(each.property())));
+            if (all && !isListed) {
+                throw Call.invalid("There is no conflict of %s to resolve".formatted(id));
+            }
+            resolutions.put(id, choice(each.take(), each.value()));
+        }
+        return resolutions;
+    }
+
+    /** The choice of a request: a side, or a value. */
+    static MergeRequest.Resolution.Choice choice(Optional<String> take, Optional<Object> value) {
+        if (value.isPresent()) {
+            return new MergeRequest.Resolution.Value(value.get());
+        }
+        return switch (take.orElse("")) {
+            case "ours" -> new MergeRequest.Resolution.Ours();
+            case "theirs" -> new MergeRequest.Resolution.Theirs();
+            case "base" -> new MergeRequest.Resolution.Base();
+            default ->
+                    throw Call.invalid("A resolution takes ours, theirs or base, or gives a value");
+        };
+    }
+
+    /**
+     * Merges a branch. If a review asks for this merge, it must have the effect that the review had
+     * at first; its checks run, and it ends.
+     *
+     * @param progress an exception from it ends a large merge, and nothing is written
+     */
+    private WriteResult merge(
+            Principal principal, String graph, MergeRequest merge, MergeRequest.Progress progress) {
+        Graph open = authorizer.commit(principal, merge.source().verb(), graph, merge.into());
+        CommitGuard guard = authorizer.guard(principal, open, merge.into());
+        MergeRequest request = merge.inCommit(guard.ofMerge());
+        Optional<StoredReview> review = reviews.findOpen(open, merge.from(), merge.into());
+        if (review.isEmpty()) {
+            Optional<CommitTimestamp> head =
+                    open.findBranch(merge.from())
+                            .filter(_ -> merge.source() == Source.BRANCH)
+                            .map(from -> open.head(from.name()));
+            Consumer<Transaction> entry =
+                    guard.unreviewed(merge.source().verb(), "from " + merge.from());
+            MergeRequest audited = request.inCommit(request.inCommit().andThen(entry));
+            MergeOutcome outcome =
+                    turns.take(
+                            open.id(),
+                            merge.into(),
+                            _ -> merge(principal, open, audited, progress));
+            head.ifPresent(each -> endBranch(open, request, each, outcome));
+            return ConflictViews.written(open, request.into(), outcome);
+        }
+        String remedy = "merge the review %s with a reason".formatted(review.get().id());
+        var seen = new MergeRules.Seen(merge.ifHeads().from(), Optional.empty(), Map.of());
+        Consumer<Effect> rules =
+                effect ->
+                        seen.require(
+                                reviews.effects(), principal, open, review.get(), request, effect);
+        var gate = new Gate(review.get(), "", remedy, rules);
+        return ConflictViews.written(
+                open,
+                request.into(),
+                replayed(principal, open, review.get(), request)
+                        .orElseGet(() -> checked(principal, open, request, gate, progress)));
+    }
+
+    private MergeOutcome merge(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            MergeRequest.Progress progress) {
+        return core.engine()
+                .merge(principal.origin(), principal.account(), graph, request, progress);
+    }
+
+    private Reply mergeReview(Call call, MergeReviewRequest request) {
+        Principal principal = call.principal();
+        String graph = request.graph();
+        MergeRequest.Heads heads = heads(request.body().ifFrom(), request.body().ifInto());
+        Optional<IdempotencyKey> key = core.once().commitKey(principal, call.key());
+        // A review that the caller cannot see is rejected before the reply begins.
+        var _ =
+                reviews.find(
+                        authorizer.graph(principal, Privilege.READ, ReviewResource.READ, graph),
+                        request.review());
+        return Progress.written(
+                call,
+                progress ->
+                        audit.refusable(
+                                principal,
+                                ReviewAudit.MERGE,
+                                graph,
+                                request.review(),
+                                () -> mergeReview(principal, request, heads, key, progress)));
+    }
+
+    /**
+     * Merges the commits and decisions that the caller has seen, if the checks of the target branch
+     * pass.
+     *
+     * @throws HedgerowException CHECK_FAILED; FORBIDDEN by the protection of the branch, or for a
+     *     reason without the right to administer; WRONG_STATE if the review has ended;
+     *     PRECONDITION_FAILED
+     */
+    private WriteResult mergeReview(
+            Principal principal,
+            MergeReviewRequest request,
+            MergeRequest.Heads heads,
+            Optional<IdempotencyKey> key,
+            MergeRequest.Progress progress) {
+        MergeReview requested = request.body();
+        Graph open =
+                authorizer.graph(
+                        principal, Privilege.APPROVE, Source.BRANCH.verb(), request.graph());
+        StoredReview review = reviews.find(open, request.review());
+        var _ =
+                authorizer.branch(
+                        principal,
+                        Privilege.APPROVE,
+                        Source.BRANCH.verb(),
+                        request.graph(),
+                        review.into());
+        authorizer.checkStorage(principal);
+        // The checks and the merge must use the same decisions.
+        var decisions = reviews.decisions(open, review);
+        var merge =
+                new MergeRequest(
+                        Source.BRANCH,
+                        review.from(),
+                        review.into(),
+                        review.merge(decisions).resolutions(),
+                        Optional.empty(),
+                        MergeRequest.Heads.into(heads.into()),
+                        message(review, requested),
+                        principal.actor(),
+                        key);
+        Optional<MergeOutcome> earlier = replayed(principal, open, review, merge);
+        if (earlier.isPresent()) {
+            return ConflictViews.written(open, merge.into(), earlier.get());
+        }
+        var _ = review.requireOpen();
+        var seen = new MergeRules.Seen(heads.from(), requested.ifDecisions(), decisions);
+        CommitTimestamp commit = seen.commit(review);
+        var digest = new AtomicReference<>("");
+        Consumer<Effect> rules =
+                effect -> {
+                    digest.set(ReviewStore.digest(decisions, effect.changes()));
+                    MergeRules.requireAllowed(principal, open, review, effect);
+                    seen.require(reviews.effects(), principal, open, review, merge, effect);
+                };
+        var gate = new Gate(review, Checks.reason(requested.reason()), "give a reason", rules);
+
+        Consumer<Transaction> guard =
+                authorizer
+                        .guard(principal, open, review.into())
+                        .ofReview()
+                        .andThen(tx ->
+                                new Approvals(core)
+                                        .require(
+                                                tx,
+                                                principal,
+                                                open,
+                                                review,
+                                                commit,
+                                                digest.get(),
+                                                gate.reason()));
+        return ConflictViews.written(
+                open,
+                merge.into(),
+                checked(principal, open, merge.inCommit(guard), gate, progress));
+    }
+
+    /** The merge that an earlier request with the same idempotency key has made. */
+    private Optional<MergeOutcome> replayed(
+            Principal principal, Graph graph, StoredReview review, MergeRequest request) {
+        // A replay is answered before the condition is tested.
+        if (request.idempotencyKey().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<MergeOutcome.Merged> earlier =
+                graph.merge(request.ifHeads(NEVER)) instanceof MergeOutcome.Merged merged
+                        ? Optional.of(merged)
+                        : Optional.empty();
+        // The node can have stopped between the merge and the end of the review.
+        earlier.filter(each -> each.commit().isAfter(review.commit()))
+                .ifPresent(each ->
+                        reviews.merged(principal, graph, review.id(), Optional.of(each.commit())));
+        return earlier.map(MergeOutcome.class::cast);
+    }
+
+    /**
+     * What the merge of a review has to pass.
+     *
+     * @param reason to merge although a check fails; may be empty
+     * @param remedy how to give one
+     * @param rules throws if the caller may not make a merge with this effect
+     */
+    record Gate(StoredReview review, String reason, String remedy, Consumer<Effect> rules) {}
+
+    /** Merges what the checks have passed. If a branch gets a commit meanwhile, they run again. */
+    MergeOutcome checked(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Gate gate,
+            MergeRequest.Progress progress) {
+        return turns.take(
+                graph.id(),
+                request.into(),
+                turn -> checked(principal, graph, request, gate, progress, turn));
+    }
+
+    private MergeOutcome checked(
+            Principal principal,
+            Graph graph,
+            MergeRequest request,
+            Gate gate,
+            MergeRequest.Progress progress,
+            MergeTurns.Turn turn) {
+        StoredReview review = gate.review();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Effect effect = reviews.effects().require(principal, graph, review, request);
+            checkHead(request.into(), effect.into(), request.ifHeads().into());
+            checkHead(request.from(), effect.from(), request.ifHeads().from());
+            if (effect.conflicts() > 0) {
+                // This result is not the final one, so its checks prove nothing.
+                MergePreview preview = preview(principal, graph, request, MergePreview.Page.FIRST);
+                if (preview.inConflict() > 0) {
+                    return new MergeOutcome.Conflicts(preview.conflicts(), preview.inConflict());
+                }
+                continue;
+            }
+            gate.rules().accept(effect);
+            checks.requirePassed(
+                    principal,
+                    graph,
+                    request.into(),
+                    effect.checks(),
+                    gate.reason(),
+                    "The result of the merge",
+                    gate.remedy());
+            var heads =
+                    new MergeRequest.Heads(Optional.of(effect.from()), Optional.of(effect.into()));
+            MergeRequest audited =
+                    audit.merging(principal, graph, request.ifHeads(heads), review, effect);
+            MergeOutcome outcome = merge(principal, graph, audited, progress);
+            endReview(principal, graph, review, outcome);
+            if (!(outcome instanceof MergeOutcome.HeadMoved)) {
+                endBranch(graph, request, effect.from(), outcome);
+                return outcome;
+            }
+            turn.overtaken();
+        }
+        throw HedgerowException.of(
+                Failure.TRANSACTION_CONFLICT,
+                "'%s' or '%s' got commits while the checks ran, %d times; nothing was merged, try again"
+                        .formatted(review.from(), review.into(), ATTEMPTS));
+    }
+
+    /**
+     * Only a merge into its parent ends a branch: anybody may merge it into a branch of their own.
+     */
+    private void endBranch(
+            Graph graph, MergeRequest request, CommitTimestamp head, MergeOutcome outcome) {
+        if (outcome instanceof MergeOutcome.Merged merged
+                && !merged.replayed()
+                && graph.findBranch(request.from())
+                        .flatMap(Branch::parent)
+                        .equals(Optional.of(request.into()))) {
+            core.branches().expiry().merged(graph, request.from(), head);
+        }
+    }
+
+    static String message(StoredReview review) {
+        return review.message().startsWith(review.title())
+                ? review.message()
+                : (review.title() + "\n\n" + review.message()).strip();
+    }
+
+    /** A repeated request gets the same message, whatever has been merged meanwhile. */
+    private static String message(StoredReview review, MergeReview requested) {
+        String message =
+                requested
+                        .message()
+                        .filter(text -> !text.isBlank())
+                        .orElseGet(() -> message(review));
+        String reason = Checks.reason(requested.reason());
+        return reason.isEmpty() ? message : message + "\n\nReason: " + reason;
+    }
+
+    private void endReview(
+            Principal principal, Graph graph, StoredReview review, MergeOutcome outcome) {
+        switch (outcome) {
+            case MergeOutcome.Merged merged ->
+                    reviews.merged(principal, graph, review.id(), Optional.of(merged.commit()));
+            case MergeOutcome.UpToDate _ ->
+                    reviews.merged(principal, graph, review.id(), Optional.empty());
+            case MergeOutcome.Conflicts _, MergeOutcome.Rejected _, MergeOutcome.HeadMoved _ -> {}
+        }
+    }
+}

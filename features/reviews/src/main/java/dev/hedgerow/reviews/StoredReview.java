@@ -1,0 +1,123 @@
+package dev.hedgerow.reviews;
+
+import dev.hedgerow.graph.MergeRequest;
+import dev.hedgerow.graph.MergeRequest.Resolution;
+import dev.hedgerow.kernel.CommitTimestamp;
+import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.HedgerowException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request to merge a branch.
+ *
+ * @param id {@code rv_…}; sorts by age
+ * @param author who asked
+ * @param commit the newest commit of {@code from} when the author asked
+ * @param intoCommit the newest commit of {@code into} at the first opening, or the last leave-out
+ * @param revised whether the author has asked again with another commit
+ */
+record StoredReview(
+        String id,
+        String from,
+        String into,
+        String title,
+        String message,
+        String author,
+        Instant created,
+        CommitTimestamp commit,
+        CommitTimestamp intoCommit,
+        boolean revised,
+        State state,
+        Optional<Return> returned,
+        Optional<End> end) {
+    static final int TITLE_MAX = 200;
+
+    /** The state of a review. */
+    enum State {
+        /** It waits for a reviewer. */
+        OPEN,
+        /** It waits for its author. */
+        RETURNED,
+        MERGED,
+        CLOSED;
+
+        /** Whether it has not ended. */
+        public boolean isOpen() {
+            return this == OPEN || this == RETURNED;
+        }
+    }
+
+    /** The last time that a reviewer gave the review back to its author. */
+    record Return(String actor, Instant at, String message) {}
+
+    /**
+     * The end of a review.
+     *
+     * @param actor who merged or closed it
+     * @param commit of the merge; empty if it was closed or there was nothing to merge
+     * @param reason why it was closed; empty for a merge
+     */
+    record End(String actor, Instant at, Optional<CommitTimestamp> commit, String reason) {}
+
+    /**
+     * A decision about a conflict.
+     *
+     * @param conflict the id of the conflict
+     * @param digest of the three values that it had; the decision only applies to them
+     */
+    record Decision(
+            String conflict, String digest, Resolution.Choice choice, String actor, Instant at) {}
+
+    /** The title of a request without one: the first line of its message. */
+    public static String title(String message, String from) {
+        String line = message.strip().lines().findFirst().orElse("Merge " + from);
+        return line.length() <= TITLE_MAX ? line : line.substring(0, TITLE_MAX - 1) + "…";
+    }
+
+    StoredReview in(State next, Optional<Return> back, Optional<End> ended) {
+        return new StoredReview(
+                id,
+                from,
+                into,
+                title,
+                message,
+                author,
+                created,
+                commit,
+                intoCommit,
+                revised,
+                next,
+                back,
+                ended);
+    }
+
+    /** The review after its merge or closure. */
+    public StoredReview ended(State last, End how) {
+        return in(last, returned, Optional.of(how));
+    }
+
+    /** Returns the merge that this review asks for, with its decisions. */
+    MergeRequest merge(Map<String, Decision> decisions) {
+        return MergeRequest.of(from, into, author).resolving(ReviewStore.resolutions(decisions));
+    }
+
+    /**
+     * Returns this review if it has not ended.
+     *
+     * @throws HedgerowException WRONG_STATE
+     */
+    StoredReview requireOpen() {
+        if (!state.isOpen()) {
+            throw HedgerowException.of(
+                    Failure.WRONG_STATE,
+                    "The review %s is not open: it was %s by %s"
+                            .formatted(
+                                    id,
+                                    state == State.MERGED ? "merged" : "closed",
+                                    end.map(End::actor).orElse("?")));
+        }
+        return this;
+    }
+}
