@@ -39,7 +39,8 @@ public final class AccessControl implements Feature {
         routes =
                 Feature.join(
                         Stream.of(
-                                new TokenRoutes(new TokenUseCases(core)).routes(),
+                                new TenantResource(core).routes(),
+                                new TokenResource(core).routes(),
                                 new UserRoutes(core, accounts).routes(),
                                 new PolicyRoutes(core).routes(),
                                 providers.routes(),

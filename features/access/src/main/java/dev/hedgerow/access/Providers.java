@@ -231,7 +231,7 @@ final class Providers {
 
     /** The provider with another issuer whose place this one takes. */
     private static Optional<Provider> replaced(Reader reader, Provider provider) {
-        TokenUseCases.requireTenant(reader, provider.tenant());
+        TenantResource.requireTenant(reader, provider.tenant());
         if (byIssuer(reader, provider.issuer()).isPresent() && !admits(reader, provider)) {
             throw HedgerowException.of(
                     Failure.ALREADY_EXISTS,
