@@ -4,7 +4,6 @@ import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.egress.Egress;
@@ -62,16 +61,14 @@ public final class Archives implements Feature {
                     hibernation.wake(graph, WAKE_WAIT);
                 });
         core.catalog().onHibernated(Hibernation::outline);
-        OperationResource operations = core.operationResource();
-        operations.addGraphKinds(
-                ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
-        var archives = new ArchiveUseCases(core, hibernate, graphBackup, cellBackup, backupCheck);
-        var exports = new ExportUseCases(core, core.authorizer(), core.once(), core.rows(), export);
+        core.operationResource()
+                .addGraphKinds(
+                        ExportGraph.KIND, HibernateGraph.KIND, GraphBackup.KIND, BackupCheck.KIND);
+        var archives = new ArchiveResource(core, hibernate, graphBackup, cellBackup, backupCheck);
+
         routes =
                 Feature.join(
-                        Stream.of(
-                                new ArchiveRoutes(archives, operations).routes(),
-                                new ExportRoutes(core.rows(), exports, operations).routes()));
+                        Stream.of(archives.routes(), new ExportResource(core, export).routes()));
     }
 
     @Override
