@@ -8,6 +8,7 @@ import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Schedules;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Dependent operations, schedules and webhooks. */
 public final class Automations implements Feature {
@@ -26,14 +27,12 @@ public final class Automations implements Feature {
         sensor = new CommitSensor(core);
         core.operations().onFailure(events::operationFailed);
         routes =
-                new AutomationRoutes(
-                                new AutomationUseCases(
-                                        core,
-                                        core.authorizer(),
-                                        core.once(),
-                                        core.operationResource(),
-                                        core.actions()))
-                        .routes();
+                Feature.join(
+                        Stream.of(
+                                new TaskResource(core).routes(),
+                                new ScheduleResource(core, new Schedules(core.operations()))
+                                        .routes(),
+                                new WebhookResource(core).routes()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.hedgerow.automation;
 
-import dev.hedgerow.automation.AutomationUseCases.Task;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import java.util.ArrayList;
