@@ -14,21 +14,14 @@ import java.util.stream.Stream;
 public final class TableAccess implements Feature {
     private final Tables tables;
     private final TableKeys keys;
-    private final TableUseCases useCases;
+    private final TableResource resource;
     private final List<Route> routes;
 
     public TableAccess(Core core, Tables tables) {
         this.tables = tables;
         keys = new TableKeys(core.store(), core.environment());
-        useCases = new TableUseCases(core, tables, core.authorizer(), core.once());
-        routes =
-                Feature.join(
-                        Stream.of(
-                                new TableRoute(useCases).routes(),
-                                new KeyRoutes(
-                                                new KeyUseCases(
-                                                        core, core.authorizer(), core.once(), keys))
-                                        .routes()));
+        resource = new TableResource(core, tables);
+        routes = Feature.join(Stream.of(resource.routes(), new KeyResource(core, keys).routes()));
     }
 
     @Override
@@ -57,6 +50,6 @@ public final class TableAccess implements Feature {
 
     /** The target of the operations of a table that the caller may see. */
     public Target target(Principal principal, String table) {
-        return useCases.target(principal, table);
+        return resource.target(principal, table);
     }
 }

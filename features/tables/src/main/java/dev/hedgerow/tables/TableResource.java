@@ -1,11 +1,14 @@
 package dev.hedgerow.tables;
 
-import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.api.TableEndpoints;
+import dev.hedgerow.api.TableEndpoints.OfAction;
+import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
-import dev.hedgerow.core.IdempotentExecutor;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
+import dev.hedgerow.core.Reply;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.dynamodb.Permission;
 import dev.hedgerow.dynamodb.TableRanges;
@@ -15,6 +18,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Target;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -25,26 +29,26 @@ import tools.jackson.databind.json.JsonMapper;
  * The DynamoDB API for holders of an access token. Tables have no tenant, as DynamoDB has one
  * account, so a token for some graphs has no access to them.
  */
-final class TableUseCases {
+record TableResource(Core core, Tables tables) {
+
     /** The maximum length of a stored response for repeated requests. */
     private static final int KEPT_MAX = 64 << 10;
 
     private static final String REFUSED = "refused ";
 
-    private final Core core;
-    private final Tables tables;
-    private final Authorizer authorizer;
-    private final IdempotentExecutor idempotentExecutor;
+    List<Route> routes() {
+        return List.of(
+                Route.replying(TableEndpoints.USE_TABLES, this::run)
+                        .needs(Privilege.READ, "use tables")
+                        .auditedByItself());
+    }
 
-    TableUseCases(
-            Core core,
-            Tables tables,
-            Authorizer authorizer,
-            IdempotentExecutor idempotentExecutor) {
-        this.core = core;
-        this.tables = tables;
-        this.authorizer = authorizer;
-        this.idempotentExecutor = idempotentExecutor;
+    /** The right is checked before the body is read, and again after it. */
+    private Reply run(Call call, OfAction request) {
+        checkRight(call.principal(), request.action());
+        byte[] body = call.bytes();
+        byte[] answer = run(call.reauthenticate(), request.action(), body, call.key());
+        return new Reply.Bytes(200, answer, "application/json", Map.of());
     }
 
     /**
@@ -56,11 +60,11 @@ final class TableUseCases {
      * @throws HedgerowException FORBIDDEN, or the error of the operation; OUTCOME_UNKNOWN for a
      *     repeated request if the outcome of the first is unknown
      */
-    public byte[] run(Principal principal, String operation, byte[] body, Optional<String> key) {
+    private byte[] run(Principal principal, String operation, byte[] body, Optional<String> key) {
         checkRight(principal, operation);
         Privilege needed = TableActions.needed(operation);
         if (needed == Privilege.ADMINISTER) {
-            authorizer.audit().announce(principal, "change a table", "", table(body), operation);
+            core.audit().announce(principal, "change a table", "", table(body), operation);
         }
         if (needed == Privilege.READ || key.isEmpty()) {
             return answer(operation, body);
@@ -74,9 +78,8 @@ final class TableUseCases {
                                                 Digests.sha256(
                                                         new String(body, StandardCharsets.UTF_8))));
         Optional<String> answerKey = key.map(text -> text + "/answer");
-        if (idempotentExecutor.execute(principal, key, act, _ -> "begun").replayed()) {
-            return repeated(
-                    idempotentExecutor.previousResult(principal, answerKey, act), operation);
+        if (core.once().execute(principal, key, act, _ -> "begun").replayed()) {
+            return repeated(core.once().previousResult(principal, answerKey, act), operation);
         }
         try {
             byte[] answer = answer(operation, body);
@@ -94,13 +97,9 @@ final class TableUseCases {
         }
     }
 
-    /**
-     * Checks the right for the operation. Servers also call it before they read the body.
-     *
-     * @throws HedgerowException FORBIDDEN
-     */
-    public void checkRight(Principal principal, String operation) {
-        authorizer.checkOperator(principal, TableActions.needed(operation), "use " + operation);
+    private void checkRight(Principal principal, String operation) {
+        core.authorizer()
+                .checkOperator(principal, TableActions.needed(operation), "use " + operation);
     }
 
     /** The table that a request names. The operation reports a malformed one. */
@@ -115,7 +114,7 @@ final class TableUseCases {
 
     private void keep(Principal principal, Optional<String> key, String act, String answer) {
         if (answer.length() <= KEPT_MAX) {
-            var _ = idempotentExecutor.execute(principal, key, act, _ -> answer);
+            var _ = core.once().execute(principal, key, act, _ -> answer);
         }
     }
 
@@ -169,7 +168,7 @@ final class TableUseCases {
     }
 
     /** The target of a table's operations. */
-    public Target target(Principal principal, String table) {
+    Target target(Principal principal, String table) {
         checkRight(principal, "DescribeTable");
         try (var now = core.store().snapshot()) {
             return TableRanges.of(now, table).target();
