@@ -2,19 +2,21 @@ package dev.hedgerow.placement;
 
 import dev.hedgerow.archives.Archives;
 import dev.hedgerow.cells.CellLink;
+import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Chore;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Events;
 import dev.hedgerow.core.Feature;
-import dev.hedgerow.core.OperationResource;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.database.host.ModelNeeds;
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.machines.AutomaticReplacement;
+import dev.hedgerow.machines.Machines;
 import dev.hedgerow.machines.Provider;
 import dev.hedgerow.moves.Moves;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.operations.Origin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +38,9 @@ public final class GraphPlacement implements Feature {
     private final MoveGraph move;
     private final EraseCopy eraseCopy;
     private final RestoredCell restored;
-    private final FleetUseCases fleet;
-    private final ClusterUseCases cluster;
+    private final CellResource fleet;
+    private final Optional<Machines> machines;
+    private final List<Route> routes;
     private final Archives archives;
     private final FleetHealth health;
     private final Optional<AutomaticReplacement> replacement;
@@ -74,29 +77,31 @@ public final class GraphPlacement implements Feature {
         restored = new RestoredCell(core, moves, core.engine().deletion());
         move = new MoveGraph(core, moves, archives.hibernation());
         eraseCopy = new EraseCopy(core, moves, archives.hibernation());
-        fleet = new FleetUseCases(core, instances, move);
-        cluster = new ClusterUseCases(core, instances, events, provider);
+        fleet = new CellResource(core, instances, move);
+        machines = provider.map(new MachineLayers(core, events, AccessTokens.TENANT)::open);
         health = new FleetHealth(core, events);
-        replacement = replaceAfter.flatMap(cluster::automatic);
+        var origin = Origin.of("replace-after", AccessTokens.TENANT);
+        replacement =
+                replaceAfter.flatMap(after -> machines.map(each -> each.automatic(after, origin)));
+        routes =
+                Feature.join(
+                        Stream.of(
+                                new MoveResource(core, move).routes(),
+                                fleet.routes(),
+                                new InstanceResource(core, instances, machines).routes(),
+                                new ClusterResource(core, instances).routes()));
     }
 
     @Override
     public List<Route> routes() {
-        OperationResource operations = core.operationResource();
-        return Feature.join(
-                Stream.of(
-                        new MoveRoutes(new MoveUseCases(core, move), operations).routes(),
-                        new CellRoutes(fleet, operations).routes(),
-                        new FleetRoutes(cluster).routes(),
-                        new ProviderRoutes(cluster, operations).routes(),
-                        new ClusterRoutes(cluster).routes()));
+        return routes;
     }
 
     @Override
     public List<OperationType<?>> operationTypes() {
         var types = new ArrayList<OperationType<?>>(List.of(move, eraseCopy));
         types.addAll(fleet.operationTypes());
-        types.addAll(cluster.operationTypes());
+        machines.ifPresent(each -> types.addAll(each.operationTypes()));
         return types;
     }
 
