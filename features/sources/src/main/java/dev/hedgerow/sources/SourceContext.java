@@ -19,7 +19,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Violation;
-import dev.hedgerow.sources.SourceUseCases.Fault;
+import dev.hedgerow.sources.SourceStore.Fault;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.hedgerow.sources;
 
 import dev.hedgerow.core.Staleness;
 import dev.hedgerow.kernel.GraphId;
-import dev.hedgerow.sources.SourceUseCases.Period;
+import dev.hedgerow.sources.SourceStore.Period;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;

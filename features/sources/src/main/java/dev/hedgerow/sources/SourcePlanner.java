@@ -1,5 +1,7 @@
 package dev.hedgerow.sources;
 
+import static dev.hedgerow.sources.SourcePlanner.require;
+
 import dev.hedgerow.connectors.Connector;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.FileSnapshot;
@@ -10,9 +12,7 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.schema.Schemas;
-import dev.hedgerow.sources.SourceUseCases.Mode;
-import dev.hedgerow.sources.SourceUseCases.Proposal;
-import dev.hedgerow.sources.SourceUseCases.Upstream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -25,6 +25,43 @@ final class SourcePlanner {
 
     private final Semaphore plans = new Semaphore(PLANS_MAX);
     private final SourceContext context;
+
+    /** How changes arrive. */
+    enum Mode {
+        FOLLOW,
+        REFRESH
+    }
+
+    /**
+     * What to read.
+     *
+     * @param mode if empty, it is followed where that is possible
+     * @param tables patterns, if there is no mapping
+     */
+    record Upstream(
+            String address,
+            String password,
+            Optional<Mode> mode,
+            List<String> tables,
+            Optional<List<TableMap>> mapping,
+            Optional<Database.Tenant> tenant) {
+        @Override
+        public String toString() {
+            return List.of(address, mode, tables, mapping, tenant).toString();
+        }
+    }
+
+    /**
+     * @param schema empty if the plan has problems
+     */
+    record Proposal(Mode mode, SourcePlan plan, Optional<String> schema) {}
+
+    /**
+     * @param quiet without further changes, before a refresh or promotion
+     * @param limit after which they start in any case
+     * @param replace whether the graph may have a source, or its types, already
+     */
+    record Policy(Duration quiet, Duration limit, boolean allowProtected, boolean replace) {}
 
     SourcePlanner(SourceContext context) {
         this.context = context;

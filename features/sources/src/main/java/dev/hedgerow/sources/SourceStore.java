@@ -1,5 +1,7 @@
 package dev.hedgerow.sources;
 
+import static dev.hedgerow.sources.SourcePlanner.require;
+
 import dev.hedgerow.connectors.ChangeLog;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.TableMap;
@@ -11,8 +13,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
-import dev.hedgerow.sources.SourceUseCases.Fault;
-import dev.hedgerow.sources.SourceUseCases.Period;
+import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -77,6 +78,19 @@ public final class SourceStore {
                     GREEN);
     private static final int FEEDS_MAX = 64;
     private static final int SKIPPED_MAX = 1_000;
+
+    /**
+     * @param rows that break a rule, by table and key
+     */
+    record Fault(Instant time, Failure code, String message, List<Violation> rows) {}
+
+    /**
+     * A time in which main was behind its source.
+     *
+     * @param to empty while it lasts
+     * @param isOverdue whether it has outlasted the limit
+     */
+    record Period(Instant from, Optional<Instant> to, String reason, boolean isOverdue) {}
 
     private SourceStore() {}
 

@@ -33,15 +33,7 @@ public final class Sources implements Feature {
                         reviews.checks(),
                         reviews.promotions());
         core.staleness().add(new SourceLag(core.store()));
-        routes =
-                new SourceRoutes(
-                                new SourceUseCases(
-                                        core,
-                                        core.authorizer(),
-                                        core.once(),
-                                        refresh,
-                                        core.actions()))
-                        .routes();
+        routes = new SourceResource(core, refresh).routes();
     }
 
     @Override

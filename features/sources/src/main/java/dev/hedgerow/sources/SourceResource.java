@@ -2,32 +2,43 @@ package dev.hedgerow.sources;
 
 import static dev.hedgerow.sources.SourcePlanner.require;
 
+import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Source;
+import dev.hedgerow.api.SourceEndpoints;
+import dev.hedgerow.api.SourceEndpoints.AddSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ChangeSourceRequest;
+import dev.hedgerow.api.SourceEndpoints.ListSourcesRequest;
 import dev.hedgerow.connectors.Database;
 import dev.hedgerow.connectors.Mappings;
-import dev.hedgerow.connectors.SourcePlan;
 import dev.hedgerow.connectors.SourceSchema;
-import dev.hedgerow.connectors.TableMap;
 import dev.hedgerow.core.Actions;
 import dev.hedgerow.core.Authorizer;
+import dev.hedgerow.core.Call;
 import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Digests;
 import dev.hedgerow.core.IdempotentExecutor;
+import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.ResponseFormats;
+import dev.hedgerow.core.Route;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
-import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.GraphId;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Page;
-import dev.hedgerow.kernel.Violation;
 import dev.hedgerow.operations.Operation;
+import dev.hedgerow.sources.SourcePlanner.Mode;
+import dev.hedgerow.sources.SourcePlanner.Policy;
+import dev.hedgerow.sources.SourcePlanner.Proposal;
+import dev.hedgerow.sources.SourcePlanner.Upstream;
+import dev.hedgerow.sources.SourceStore.Fault;
+import dev.hedgerow.sources.SourceStore.Period;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,14 +49,14 @@ import java.util.Set;
  * Gives graphs a source, and steers it. Readers of a graph see its source, writers touch it, and
  * the rest is for administrators.
  */
-final class SourceUseCases {
-    private static final Duration LIMIT_MAX = Duration.ofDays(7);
+final class SourceResource {
+    private static final String ADD_SOURCE = "add a source";
+    private static final String CHANGE_SOURCE = "change a source";
+    private static final String READ_SOURCES = "read sources";
 
-    /** How changes arrive. */
-    public enum Mode {
-        FOLLOW,
-        REFRESH
-    }
+    private static final long QUIET_MS = 5_000;
+    private static final long LIMIT_MS = 60_000;
+    private static final Duration LIMIT_MAX = Duration.ofDays(7);
 
     /** A source is stale while a snapshot is pending, and behind while its log is late. */
     private enum State {
@@ -56,7 +67,7 @@ final class SourceUseCases {
     }
 
     /** What a user can do with a source. */
-    public enum Action {
+    private enum Action {
         /** Says that the source has changed. */
         TOUCH,
         PAUSE,
@@ -69,50 +80,6 @@ final class SourceUseCases {
         MIGRATE
     }
 
-    /**
-     * What to read.
-     *
-     * @param mode if empty, it is followed where that is possible
-     * @param tables patterns, if there is no mapping
-     */
-    public record Upstream(
-            String address,
-            String password,
-            Optional<Mode> mode,
-            List<String> tables,
-            Optional<List<TableMap>> mapping,
-            Optional<Database.Tenant> tenant) {
-        @Override
-        public String toString() {
-            return List.of(address, mode, tables, mapping, tenant).toString();
-        }
-    }
-
-    /**
-     * @param quiet without further changes, before a refresh or promotion
-     * @param limit after which they start in any case
-     * @param replace whether the graph may have a source, or its types, already
-     */
-    public record Policy(Duration quiet, Duration limit, boolean allowProtected, boolean replace) {}
-
-    /**
-     * @param schema empty if the plan has problems
-     */
-    public record Proposal(Mode mode, SourcePlan plan, Optional<String> schema) {}
-
-    /**
-     * @param rows that break a rule, by table and key
-     */
-    public record Fault(Instant time, Failure code, String message, List<Violation> rows) {}
-
-    /**
-     * A time in which main was behind its source.
-     *
-     * @param to empty while it lasts
-     * @param isOverdue whether it has outlasted the limit
-     */
-    public record Period(Instant from, Optional<Instant> to, String reason, boolean isOverdue) {}
-
     private final Core core;
     private final Authorizer authorizer;
     private final IdempotentExecutor once;
@@ -120,37 +87,86 @@ final class SourceUseCases {
     private final SourceContext context;
     private final SourcePlanner planner;
 
-    SourceUseCases(
-            Core core,
-            Authorizer authorizer,
-            IdempotentExecutor once,
-            RefreshSource refresh,
-            Actions actions) {
+    SourceResource(Core core, RefreshSource refresh) {
         this.core = core;
-        this.authorizer = authorizer;
-        this.once = once;
+        this.authorizer = core.authorizer();
+        this.once = core.once();
         this.refresh = refresh;
         this.context = refresh.context();
         this.planner = new SourcePlanner(context);
-        actions.add(
-                "refresh",
-                refresh,
-                (principal, graph, branch) -> {
-                    Actions.requireMain("refresh", branch);
-                    String id = steered(principal, graph, Privilege.ADMINISTER).id().value();
-                    var _ = context.read(now -> SourceStore.require(SourceStore.SETTINGS, now, id));
-                    return new RefreshSource.Request(id, false);
-                });
+        core.actions()
+                .add(
+                        "refresh",
+                        refresh,
+                        (principal, graph, branch) -> {
+                            Actions.requireMain("refresh", branch);
+                            String id =
+                                    steered(principal, graph, Privilege.ADMINISTER).id().value();
+                            var _ =
+                                    context.read(now ->
+                                            SourceStore.require(SourceStore.SETTINGS, now, id));
+                            return new RefreshSource.Request(id, false);
+                        });
+    }
+
+    List<Route> routes() {
+        return List.of(
+                Route.of(SourceEndpoints.LIST_SOURCES, this::list),
+                Route.of(SourceEndpoints.PLAN_SOURCE, this::plan)
+                        .needs(Privilege.ADMINISTER, ADD_SOURCE),
+                Route.of(
+                        SourceEndpoints.SHOW_SOURCE,
+                        (call, request) -> show(call.principal(), request.graph())),
+                Route.of(SourceEndpoints.ADD_SOURCE, this::add)
+                        .needs(Privilege.ADMINISTER, ADD_SOURCE)
+                        .announced(
+                                AddSourceRequest.class,
+                                request ->
+                                        "allow protected "
+                                                + request.body().allowProtected().orElse(false)),
+                Route.of(SourceEndpoints.CHANGE_SOURCE, this::change)
+                        .needs(Privilege.WRITE, CHANGE_SOURCE)
+                        .announced(ChangeSourceRequest.class, request -> request.body().action()),
+                Route.of(SourceEndpoints.REMOVE_SOURCE, this::remove)
+                        .needs(Privilege.ADMINISTER, "remove a source"));
+    }
+
+    private Source.Plan plan(Call call, Source.Upstream body) {
+        Proposal proposal = plan(call.principal(), upstream(body));
+        return new Source.Plan(
+                ResponseFormats.word(proposal.mode()),
+                Mappings.toJson(proposal.plan().tables()),
+                proposal.schema(),
+                proposal.plan().notes(),
+                proposal.plan().problems());
     }
 
     /** Reads the catalog, and proposes a mapping or completes one. Changes nothing. */
-    public Proposal plan(Principal principal, Upstream upstream) {
+    private Proposal plan(Principal principal, Upstream upstream) {
         // tables and the operator's directories belong to no graph
-        authorizer.checkTenant(principal, Privilege.ADMINISTER, "add a source");
+        authorizer.checkTenant(principal, Privilege.ADMINISTER, ADD_SOURCE);
         if (SourceContext.isTable(upstream.address())) {
             authorizer.checkOperator(principal, Privilege.ADMINISTER, "follow a table");
         }
         return planner.plan(principal, upstream);
+    }
+
+    private static Upstream upstream(Source.Upstream body) {
+        return new Upstream(
+                body.address(),
+                body.password().orElse(""),
+                body.mode().map(word -> choice("mode", word, Mode.values())),
+                body.tables().orElse(List.of()),
+                body.mapping().map(Mappings::parse),
+                body.tenant().map(each -> new Database.Tenant(each.column(), each.value())));
+    }
+
+    private static <E extends Enum<E>> E choice(String field, String word, E[] values) {
+        List<String> words = Arrays.stream(values).map(ResponseFormats::word).toList();
+        if (!words.contains(word)) {
+            throw Call.invalid("'%s' is one of %s, not '%.64s'".formatted(field, words, word));
+        }
+        return values[words.indexOf(word)];
     }
 
     /**
@@ -158,13 +174,11 @@ final class SourceUseCases {
      *
      * @throws HedgerowException ALREADY_EXISTS; SCHEMA_INVALID with the problems of the plan
      */
-    public Source add(
-            Principal principal,
-            String graph,
-            Upstream upstream,
-            Policy policy,
-            Optional<String> key) {
-        Graph open = authorizer.graph(principal, Privilege.ADMINISTER, "add a source", graph);
+    private Source add(Call call, AddSourceRequest request) {
+        Principal principal = call.principal();
+        Upstream upstream = upstream(request.body().upstream());
+        Policy policy = policy(request.body());
+        Graph open = authorizer.graph(principal, Privilege.ADMINISTER, ADD_SOURCE, request.graph());
         require(
                 !policy.quiet().isNegative()
                         && policy.quiet().compareTo(policy.limit()) <= 0
@@ -173,7 +187,7 @@ final class SourceUseCases {
         require(
                 !open.schema(Branch.MAIN).isOpen(),
                 "A source needs a typed graph, and %s is open: create one with the schema 'typed', as 'hedgerow source add' does for a new name"
-                        .formatted(graph));
+                        .formatted(request.graph()));
         var addition = new Addition(context, open, upstream, policy, plan(principal, upstream));
         String id = open.id().value();
         String act =
@@ -184,8 +198,7 @@ final class SourceUseCases {
         var _ =
                 once.of(new GraphId(id))
                         .execute(
-                                principal,
-                                key,
+                                call,
                                 act,
                                 tx -> {
                                     var _ =
@@ -193,7 +206,7 @@ final class SourceUseCases {
                                                     tx,
                                                     principal,
                                                     Privilege.ADMINISTER,
-                                                    "add a source",
+                                                    ADD_SOURCE,
                                                     id);
                                     var _ =
                                             core.operations()
@@ -207,38 +220,52 @@ final class SourceUseCases {
         return show(principal, id);
     }
 
-    /**
-     * @throws HedgerowException NOT_FOUND if the graph has no source
-     */
-    public Source show(Principal principal, String graph) {
-        Graph open = authorizer.graph(principal, Privilege.READ, "read sources", graph);
+    private static Policy policy(Source.AddSource body) {
+        long quiet = body.quietMs().orElse(Math.min(QUIET_MS, body.limitMs().orElse(LIMIT_MS)));
+        return new Policy(
+                Duration.ofMillis(quiet),
+                Duration.ofMillis(body.limitMs().orElse(Math.max(quiet, LIMIT_MS))),
+                body.allowProtected().orElse(false),
+                body.replace().orElse(false));
+    }
+
+    private Source show(Principal principal, String graph) {
+        Graph open = authorizer.graph(principal, Privilege.READ, READ_SOURCES, graph);
         return context.read(now -> view(now, open.entry(), true));
     }
 
     /** The sources of the caller's graphs, by the name of the graph. */
-    public List<Source> list(
-            Principal principal, Optional<String> graph, Optional<String> after, int limit) {
-        authorizer.check(principal, Privilege.READ, "read sources");
+    private Source.Page list(Call call, ListSourcesRequest request) {
+        Principal principal = call.principal();
+        Optional<String> graph = Parameters.nonEmpty(request.graph());
+        authorizer.check(principal, Privilege.READ, READ_SOURCES);
         Optional<Set<String>> only =
                 graph.map(name ->
                         Set.of(
                                 authorizer
-                                        .graph(principal, Privilege.READ, "read sources", name)
+                                        .graph(principal, Privilege.READ, READ_SOURCES, name)
                                         .id()
                                         .value()));
-        return context.read(now ->
-                only.orElseGet(() -> SourceStore.SETTINGS.all(now).keySet()).stream()
-                        .filter(id -> SourceStore.SETTINGS.find(now, id).isPresent())
-                        .map(GraphId::new)
-                        .filter(graphId -> authorizer.includes(principal, graphId))
-                        .map(id -> core.graphs().entry(now, id))
-                        .filter(each ->
-                                each.tenant().equals(principal.tenant())
-                                        && each.name().compareTo(after.orElse("")) > 0)
-                        .sorted(Comparator.comparing(Graph.CatalogEntry::name))
-                        .limit(limit)
-                        .map(each -> view(now, each, false))
-                        .toList());
+        List<Source> page =
+                context.read(now ->
+                        only.orElseGet(() -> SourceStore.SETTINGS.all(now).keySet()).stream()
+                                .filter(id -> SourceStore.SETTINGS.find(now, id).isPresent())
+                                .map(GraphId::new)
+                                .filter(graphId -> authorizer.includes(principal, graphId))
+                                .map(id -> core.graphs().entry(now, id))
+                                .filter(each ->
+                                        each.tenant().equals(principal.tenant())
+                                                && each.name()
+                                                                .compareTo(
+                                                                        request.page()
+                                                                                .after()
+                                                                                .orElse(""))
+                                                        > 0)
+                                .sorted(Comparator.comparing(Graph.CatalogEntry::name))
+                                .limit(request.page().limit())
+                                .map(each -> view(now, each, false))
+                                .toList());
+        return new Source.Page(page, request.page().next(page, Source::graph));
     }
 
     /** A source as it is now. It has no password. */
@@ -265,27 +292,20 @@ final class SourceUseCases {
                 settings.address(),
                 ResponseFormats.word(settings.slot().isPresent() ? Mode.FOLLOW : Mode.REFRESH),
                 ResponseFormats.word(state(now, id, behind.isPresent())),
-                behind.map(SourceUseCases::view),
+                behind.map(SourceResource::view),
                 settings.tenant().map(each -> new Source.Tenant(each.column(), each.value())),
                 settings.quiet().toMillis(),
                 settings.limit().toMillis(),
                 settings.allowProtected(),
                 settings.slot()
                         .map(slot -> new Source.Log(slot, position, retainedBytes(now, slot))),
-                SourceStore.FAULT.find(now, id).map(SourceUseCases::view),
+                SourceStore.FAULT.find(now, id).map(SourceResource::view),
                 latest.stream().findFirst().map(each -> each.id().value()),
                 List.copyOf(SourceSchema.parse(definition.schema()).names().keySet()),
                 definition.notes(),
                 SourceStore.skipped(now, id).stream().sorted().toList(),
-                history.stream().map(SourceUseCases::view).toList(),
+                history.stream().map(SourceResource::view).toList(),
                 withMapping ? Optional.of(Mappings.toJson(definition.tables())) : Optional.empty());
-    }
-
-    private static long retainedBytes(Reader now, String slot) {
-        return SourceStore.HEARTBEAT
-                .find(now, slot)
-                .map(SourceStore.Heartbeat::retainedBytes)
-                .orElse(0L);
     }
 
     private static Source.Fault view(Fault fault) {
@@ -303,6 +323,13 @@ final class SourceUseCases {
                 period.reason());
     }
 
+    private static long retainedBytes(Reader now, String slot) {
+        return SourceStore.HEARTBEAT
+                .find(now, slot)
+                .map(SourceStore.Heartbeat::retainedBytes)
+                .orElse(0L);
+    }
+
     private static State state(Reader now, String id, boolean isBehind) {
         if (SourceStore.PAUSE.find(now, id).isPresent()) {
             return State.PAUSED;
@@ -311,19 +338,20 @@ final class SourceUseCases {
     }
 
     /** Returns at once; a snapshot that the action asks for is pending. */
-    public Source act(Principal principal, String graph, Action action, Optional<String> key) {
+    private Source change(Call call, ChangeSourceRequest request) {
+        Principal principal = call.principal();
+        Action action = choice("action", request.body().action(), Action.values());
         String id =
                 steered(
                                 principal,
-                                graph,
+                                request.graph(),
                                 action == Action.TOUCH ? Privilege.WRITE : Privilege.ADMINISTER)
                         .id()
                         .value();
         var _ =
                 once.of(new GraphId(id))
                         .execute(
-                                principal,
-                                key,
+                                call,
                                 "%s source %s".formatted(action, id),
                                 tx -> {
                                     act(tx, principal, id, action);
@@ -333,7 +361,7 @@ final class SourceUseCases {
     }
 
     private Graph steered(Principal principal, String graph, Privilege needed) {
-        return authorizer.branch(principal, needed, "change a source", graph, Branch.MAIN);
+        return authorizer.branch(principal, needed, CHANGE_SOURCE, graph, Branch.MAIN);
     }
 
     private void act(Transaction tx, Principal principal, String id, Action action) {
@@ -368,7 +396,7 @@ final class SourceUseCases {
             case RESUME -> {}
         }
         SourceStore.resume(tx, id);
-        // the log still has a row that was corrected later
+        // The log still has a row that was corrected later.
         if (action != Action.RESUME || hasFailed) {
             SourceStore.raiseDemand(tx, id, "a rebuild was requested", now, Duration.ZERO);
         }
@@ -378,13 +406,13 @@ final class SourceUseCases {
      * The rows stay, and other writers can change them. The last source of a feed takes its
      * replication slot with it.
      */
-    public void remove(Principal principal, String graph, Optional<String> key) {
-        Graph open = steered(principal, graph, Privilege.ADMINISTER);
+    private Source.Removed remove(Call call, OfGraph request) {
+        Principal principal = call.principal();
+        Graph open = steered(principal, request.graph(), Privilege.ADMINISTER);
         String id = open.id().value();
         String branch =
                 once.execute(
-                                principal,
-                                key,
+                                call,
                                 "remove source " + id,
                                 tx -> {
                                     var _ = SourceStore.require(SourceStore.SETTINGS, tx, id);
@@ -400,5 +428,6 @@ final class SourceUseCases {
         if (!branch.isEmpty()) {
             refresh.deleteBranch(open, branch);
         }
+        return new Source.Removed(request.graph());
     }
 }
