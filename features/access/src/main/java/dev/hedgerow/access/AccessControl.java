@@ -41,10 +41,10 @@ public final class AccessControl implements Feature {
                         Stream.of(
                                 new TenantResource(core).routes(),
                                 new TokenResource(core).routes(),
-                                new UserRoutes(core, accounts).routes(),
-                                new PolicyRoutes(core).routes(),
+                                new UserResource(core, accounts).routes(),
+                                new PolicyResource(core).routes(),
                                 providers.routes(),
-                                new AuditRoutes(core).routes()));
+                                new AuditResource(core).routes()));
     }
 
     @Override

@@ -32,6 +32,7 @@ import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.query.Comparison.Versions;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.query.QueryRequest;
+import dev.hedgerow.reviews.stored.StoredQueryResource;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

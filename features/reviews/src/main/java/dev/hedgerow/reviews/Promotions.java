@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 public final class Promotions implements OperationType<Promotions.Request> {
     public static final String KIND = "promote";
 
-    static final String CHANGE = "change a release";
+    public static final String CHANGE = "change a release";
     private static final Duration PREPARATION = Duration.ofMinutes(10);
 
     private final Core core;

@@ -8,6 +8,10 @@ import dev.hedgerow.core.GraphSettings;
 import dev.hedgerow.core.Route;
 import dev.hedgerow.database.host.GraphPart;
 import dev.hedgerow.operations.OperationType;
+import dev.hedgerow.reviews.imports.ImportResource;
+import dev.hedgerow.reviews.releases.LockResource;
+import dev.hedgerow.reviews.releases.ReleaseResource;
+import dev.hedgerow.reviews.stored.StoredQueryResource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,13 +49,13 @@ public final class Reviews implements Feature {
                                 new LeaveOuts(core, events, reviews, changes).routes(),
                                 new ReviewConflicts(core, reviews).routes(),
                                 new Undos(core, reviews).routes(),
-                                new RuleRoutes(core).routes(),
+                                new RuleResource(core).routes(),
                                 new StoredQueryResource(core).routes(),
                                 new ComparisonResource(core, reviews).routes(),
                                 new ReleaseResource(core, promotions).routes(),
                                 new LockResource(core.authorizer(), core.queries().locks())
                                         .routes(),
-                                new ImportRoutes(core, reviews, uploads).routes()));
+                                new ImportResource(core, reviews, uploads).routes()));
     }
 
     @Override

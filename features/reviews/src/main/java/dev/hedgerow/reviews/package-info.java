@@ -1,6 +1,7 @@
 /**
- * Reviews, the counterpart of pull requests: their stored form, the preview of their merges, and
- * the stored queries that serve as checks.
+ * Reviews, the counterpart of pull requests: their stored form, their merges, and the checks that
+ * merges and promotions have to pass. Imports, stored queries and releases have packages of their
+ * own.
  *
  * <p>Key {@code (review, graph, id)} in subspace 20; value {@code (from, into, message, author,
  * created, commit of from, state, ended by, ended, merge commit, title, returned by, returned,
@@ -10,15 +11,6 @@
  *
  * <p>Key {@code (review-decision, graph, id, conflict)}; value {@code (digest of the conflict's
  * three values, choice, value or null, actor, time)}.
- *
- * <p>The queries of a graph are nodes of the type {@link dev.hedgerow.schema.Schema#QUERIES}.
- *
- * <p>Imports of files that the console uploads. The module {@code imports} makes the proposal, as
- * for {@code hedgerow import}.
- *
- * <p>The files of an import are in a directory below {@code uploads}, which the node empties when
- * it starts. The browser keeps its files too, and uploads them again to a node that does not have
- * them.
  */
 @NullMarked
 package dev.hedgerow.reviews;

@@ -185,7 +185,7 @@ final class ConsoleTest {
                                 ": versions.merged(graph, merge, deadline).base()"),
                         "commits of main are never shown as an effect"),
                 Arguments.of(
-                        new Mutant("reviews.MergeUseCases", "gate.rules().accept(effect);", ""),
+                        new Mutant("reviews.MergeResource", "gate.rules().accept(effect);", ""),
                         "a commit that the reviewer has not seen"),
                 Arguments.of(
                         new Mutant(

@@ -32,7 +32,6 @@ final class PackagesTest {
                     "dev.hedgerow.packagednode.PackagedCommand",
                     "dev.hedgerow.packagednode.PageExamples",
                     "dev.hedgerow.packagednode.SystemCommand",
-                    "dev.hedgerow.reviews.ImportProposal",
                     "dev.hedgerow.sources.SourceStore",
                     "dev.hedgerow.testsupport.EmbeddingServer",
                     "dev.hedgerow.testsupport.Mutant",

@@ -14,7 +14,7 @@ import dev.hedgerow.api.RequestFormat.Location;
 import dev.hedgerow.api.RequestFormat.Part;
 import dev.hedgerow.cluster.JoinAnswer;
 import dev.hedgerow.cluster.JoinRequest;
-import dev.hedgerow.reviews.ImportProposal;
+import dev.hedgerow.reviews.imports.ImportProposal;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;

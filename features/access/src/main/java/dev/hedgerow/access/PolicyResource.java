@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Shows, replaces and explains the policy of a tenant. */
-record PolicyRoutes(Core core) {
+record PolicyResource(Core core) {
     private static final String MANAGE = "manage the policy";
     private static final int VERSIONS_KEPT = 100;
     private static final int NEAREST_MAX = 3;
@@ -49,7 +49,7 @@ record PolicyRoutes(Core core) {
 
     private record Name(String tenant, String user) {}
 
-    PolicyRoutes {
+    PolicyResource {
         core.locator()
                 .link()
                 .serve(
@@ -228,7 +228,7 @@ record PolicyRoutes(Core core) {
                 Optional.of(request.user())
                         .filter(Accounts::isName)
                         .flatMap(name -> core.accessTokens().standIn(principal.tenant(), name))
-                        .orElseThrow(() -> UserRoutes.missing(request.user()));
+                        .orElseThrow(() -> UserResource.missing(request.user()));
         String branch = Parameters.branch(request.branch());
         String what =
                 "%s '%s' on %s@%s"

@@ -40,7 +40,7 @@ import java.util.stream.Collectors;
  * Merges the audit logs of all cells by time. The cursor has a position for each, so a silent cell
  * loses nothing.
  */
-final class AuditRoutes {
+final class AuditResource {
     private static final String READ = "read the audit log";
     private static final Method<Question, Answer> ASK =
             new Method<>("audit.read", Question.class, Answer.class);
@@ -83,7 +83,7 @@ final class AuditRoutes {
 
     private record Found(Topology.Peer cell, AuditLog.Entry entry) {}
 
-    AuditRoutes(Core core) {
+    AuditResource(Core core) {
         this.core = core;
         this.link = core.locator().link();
         link.serve(ASK, this::here);
@@ -126,7 +126,7 @@ final class AuditRoutes {
         if (positions.isEmpty()) {
             core.audit().flush();
         }
-        Instant since = request.since().map(AuditRoutes::time).orElse(Instant.EPOCH);
+        Instant since = request.since().map(AuditResource::time).orElse(Instant.EPOCH);
         String user = request.user().map(name -> subject(principal.tenant(), name)).orElse("");
         int limit = request.page().limit();
         Map<Integer, Topology.Peer> cells =

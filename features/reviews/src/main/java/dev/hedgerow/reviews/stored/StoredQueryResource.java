@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.stored;
 
 import dev.hedgerow.api.GraphQuery;
 import dev.hedgerow.api.GraphQuery.RunGq;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
  * The queries that belong to a graph. A query is versioned with the branch on which it was saved,
  * as nodes are.
  */
-final class StoredQueryResource {
+public final class StoredQueryResource {
     private static final String QUERY = "query";
     private static final String SAVE_QUERY = "save a query";
     private static final String DELETE_QUERY = "delete a query";
@@ -59,13 +59,13 @@ final class StoredQueryResource {
     private final Authorizer authorizer;
     private final QueryValidator validator;
 
-    StoredQueryResource(Core core) {
+    public StoredQueryResource(Core core) {
         this.core = core;
         this.authorizer = core.authorizer();
         this.validator = new QueryValidator(core.queries());
     }
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
                 Route.replying(StoredQueryEndpoints.RUN_GRAPH_QUERY, this::runStored)
                         .admittingLimitedTokens()
@@ -341,7 +341,7 @@ final class StoredQueryResource {
         return view(open, outcome.orThrow().commit(), List.of(), Optional.empty());
     }
 
-    static HedgerowException missing(Graph graph, String name) {
+    public static HedgerowException missing(Graph graph, String name) {
         return HedgerowException.of(
                 Failure.NOT_FOUND,
                 "The graph %s has no query '%s'".formatted(graph.entry().name(), name));

@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.imports;
 
 import dev.hedgerow.api.Import;
 import dev.hedgerow.api.Import.FileChoice;
@@ -36,6 +36,7 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.ResourceAccount;
+import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schema;
 import dev.hedgerow.schema.Schemas;
 import java.io.BufferedOutputStream;
@@ -58,7 +59,7 @@ import org.jspecify.annotations.Nullable;
  * REST routes for imports of files, {@code /v1/imports}. The caller chooses the id of an import and
  * sends its files, asks for proposals, and loads the last one.
  */
-final class ImportRoutes {
+public final class ImportResource {
     private static final String ACTION = "import files";
     private static final Duration ANALYSIS_MAX = Duration.ofHours(1);
     private static final int ID_MAX = 64;
@@ -73,7 +74,7 @@ final class ImportRoutes {
     private final ImportFolders folders;
     private final Ids ids;
 
-    ImportRoutes(Core core, ReviewResource reviews, Path uploads) {
+    public ImportResource(Core core, ReviewResource reviews, Path uploads) {
         this.core = core;
         this.reviews = reviews;
         Environment environment = core.environment();
@@ -244,7 +245,7 @@ final class ImportRoutes {
             InputFile.Progress progress) {
         ResourceAccount account = ResourceAccount.current();
         Map<String, FileChoice> choices = body.files().orElse(Map.of());
-        choices.forEach(ImportRoutes::checkArchive);
+        choices.forEach(ImportResource::checkArchive);
         var options =
                 new ImportOptions(
                         body.repeated()

@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.stored;
 
 import dev.hedgerow.core.GraphQueries;
 import dev.hedgerow.core.ParameterBinder;

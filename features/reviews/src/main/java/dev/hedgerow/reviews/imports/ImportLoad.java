@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.imports;
 
 import dev.hedgerow.api.Operation;
 import dev.hedgerow.api.WriteResult;
@@ -16,6 +16,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.OperationId;
+import dev.hedgerow.reviews.ReviewResource;
 import dev.hedgerow.schema.Schemas;
 import dev.hedgerow.store.Store;
 import java.io.IOException;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * REST routes {@code /v1/graphs/{graph}/rules}: automatic merges, lifetimes of branches, and
  * captions.
  */
-final class RuleRoutes {
+final class RuleResource {
     private static final int ENTRIES_MAX = 1_000;
     private static final int NAME_MAX = 256;
     private static final int ROWS_MAX = 10_000;
@@ -41,7 +41,7 @@ final class RuleRoutes {
 
     private final Core core;
 
-    RuleRoutes(Core core) {
+    RuleResource(Core core) {
         this.core = core;
     }
 
@@ -117,7 +117,7 @@ final class RuleRoutes {
                                                             graph.id(),
                                                             name(label),
                                                             Optional.ofNullable(property)
-                                                                    .map(RuleRoutes::name)));
+                                                                    .map(RuleResource::name)));
                                     audit(tx, principal, graph, before, requireFew(tx, graph));
                                     return "";
                                 });
@@ -184,7 +184,7 @@ final class RuleRoutes {
         return new Rule(
                 new Amount(rows, deletions),
                 perHour,
-                given.labels().map(labels -> labels.stream().map(RuleRoutes::name).toList()),
+                given.labels().map(labels -> labels.stream().map(RuleResource::name).toList()),
                 principal.actor());
     }
 

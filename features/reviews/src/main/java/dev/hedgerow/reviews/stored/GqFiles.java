@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.stored;
 
 import dev.hedgerow.core.SavedQuery;
 import dev.hedgerow.core.SavedQuery.Kind;

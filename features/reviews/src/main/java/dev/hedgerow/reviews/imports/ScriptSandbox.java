@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.imports;
 
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.cypher.Cancellation;

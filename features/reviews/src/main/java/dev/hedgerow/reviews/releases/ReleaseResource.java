@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.releases;
 
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Operation;
@@ -25,16 +25,18 @@ import dev.hedgerow.query.LockClaim;
 import dev.hedgerow.query.MaterializationLocks;
 import dev.hedgerow.query.Release.Version;
 import dev.hedgerow.query.Releases;
+import dev.hedgerow.reviews.Checks;
+import dev.hedgerow.reviews.Promotions;
 import dev.hedgerow.store.Transaction;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** Releases, which decide what queries read, and the warming of a graph. */
-record ReleaseResource(Core core, Promotions promotions) {
+public record ReleaseResource(Core core, Promotions promotions) {
     private static final String WARM = "warm";
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
                 Route.of(ReleaseEndpoints.SHOW_RELEASE, this::show),
                 Route.of(ReleaseEndpoints.CHANGE_RELEASE, this::change)

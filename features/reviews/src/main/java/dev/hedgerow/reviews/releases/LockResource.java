@@ -1,4 +1,4 @@
-package dev.hedgerow.reviews;
+package dev.hedgerow.reviews.releases;
 
 import dev.hedgerow.api.OfGraph;
 import dev.hedgerow.api.Release.AcquireLock;
@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** The materialization lock of a graph, whose holder alone changes its releases. */
-record LockResource(Authorizer authorizer, MaterializationLocks locks) {
+public record LockResource(Authorizer authorizer, MaterializationLocks locks) {
     private static final String TAKE_LOCK = "take the lock";
     private static final String RELEASE_LOCK = "release the lock";
 
-    List<Route> routes() {
+    public List<Route> routes() {
         return List.of(
                 Route.of(ReleaseEndpoints.SHOW_LOCK, this::show),
                 Route.of(ReleaseEndpoints.ACQUIRE_LOCK, this::acquire)

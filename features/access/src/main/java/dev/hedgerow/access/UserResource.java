@@ -24,13 +24,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates, changes and lists users, for REST and for the commands of Cypher. */
-final class UserRoutes {
+final class UserResource {
     private static final String MANAGE = "manage users";
 
     private final Core core;
     private final Accounts accounts;
 
-    UserRoutes(Core core, Accounts accounts) {
+    UserResource(Core core, Accounts accounts) {
         this.core = core;
         this.accounts = accounts;
         CellLink link = core.locator().link();
