@@ -218,6 +218,10 @@ public final class RegularExpression {
     }
 
     private Matcher matcher(String text, LongConsumer work) {
+        if (caveats.contains(Caveat.ANCHORED_LOOP)) {
+            throw new IllegalArgumentException(
+                    "it counts repetitions of a group that has an anchor and can be empty; move the anchor out of the group");
+        }
         if (caveats.contains(Caveat.LINES)
                 && (text.isEmpty()
                         || text.endsWith("\n")

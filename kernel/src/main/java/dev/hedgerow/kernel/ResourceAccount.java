@@ -69,7 +69,7 @@ public interface ResourceAccount {
 
     /**
      * The account of the running request, or {@link #UNLIMITED}. It is a scoped value, like
-     * PostgreSQL's current memory context, for code that collects rows far below the use case.
+     * PostgreSQL's current memory context, for code that collects rows far below the handler.
      */
     static ResourceAccount current() {
         return Scope.CURRENT.orElse(UNLIMITED);

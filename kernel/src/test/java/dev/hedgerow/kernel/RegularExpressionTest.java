@@ -97,6 +97,14 @@ final class RegularExpressionTest {
     }
 
     @Test
+    void countedGroupThatCanBeEmptyAtAnAnchorIsRejected() {
+        assertThat(Pattern.matches("(^a?){2}", "a")).isFalse();
+        assertThatThrownBy(() -> of("(^a?){2}").matches("a", _ -> {}))
+                .hasMessageContaining("move the anchor");
+        assertThat(of("^(a?){2}").matches("a", _ -> {})).isTrue();
+    }
+
+    @Test
     void answerIsThatOfJavaOrARejection() {
         long seed = Seeds.next();
 

@@ -124,7 +124,8 @@ final class ConcurrentUpdatesTest {
     private int attempts(Queries node, String cypher) {
         var attempts = new AtomicInteger();
         var _ =
-                node.run(
+                QueryFixture.autoCommit(
+                        node,
                         graph,
                         ViewAddress.MAIN,
                         request(cypher),

@@ -53,8 +53,8 @@ record GqFixture(QueryFixture node, Graph graph) {
                                 Optional.empty(),
                                 QueryRequest.Limits.INTERACTIVE)
                         .in(Cypher.Language.GQ2);
-        return node.QueryFixture.autoCommit(
-                queries,
+        return QueryFixture.autoCommit(
+                node.queries,
                 graph,
                 ViewAddress.MAIN,
                 request,

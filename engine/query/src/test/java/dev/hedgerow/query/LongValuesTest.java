@@ -86,7 +86,8 @@ final class LongValuesTest {
                         new HashMap<String, @Nullable Object>(parameters),
                         Optional.empty(),
                         QueryRequest.Limits.INTERACTIVE);
-        return on.run(
+        return QueryFixture.autoCommit(
+                on,
                 graph,
                 new ViewAddress.Head(branch),
                 request,

@@ -176,7 +176,7 @@ final class AuditResource {
             int limit) {
         Comparator<Instant> order =
                 isNewestFirst ? Comparator.reverseOrder() : Comparator.naturalOrder();
-        // a cell that has more could have entries before the later ones of the others
+        // A cell that has more could have entries before the later ones of the others.
         Optional<Instant> end =
                 all.answers().values().stream()
                         .filter(Answer::hasMore)

@@ -114,7 +114,7 @@ record PolicyResource(Core core) {
         Policies.Stored old = present(principal);
         Policy policy;
         try (var now = core.store().snapshot()) {
-            // a name is never used again, so it stays that of this user
+            // A name is never used again, so it stays that of this user.
             policy =
                     PolicyParser.parse(
                             body.text(),

@@ -148,7 +148,7 @@ final class UserResource {
         }
         Optional<Tuple> password =
                 command.passwords().stream().findAny().map(accounts.passwords()::hash);
-        // the receipt of a key must not help to guess the password
+        // The receipt of a key must not help to guess the password.
         String act = "%s %s %s".formatted(command, password.isPresent(), command.isSuspended());
         return core.once()
                 .execute(principal, key, act, tx -> change(tx, principal, command, password))
@@ -175,7 +175,7 @@ final class UserResource {
                         : found.orElseThrow(() -> missing(command.name()));
         boolean isDisabled =
                 command.isSuspended().orElse(user.isDisabled() && command.verb() != Verb.REPLACE);
-        // whoever has stolen the password can have created tokens
+        // Whoever has stolen the password can have created tokens.
         if (isDisabled || command.verb() == Verb.DROP || password.isPresent()) {
             core.accessTokens().endAll(tx, tenant, user.id());
         }

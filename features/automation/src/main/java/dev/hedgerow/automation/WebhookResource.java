@@ -159,7 +159,7 @@ record WebhookResource(Core core) {
                 return url.getScheme() + "://" + url.getRawAuthority();
             }
         } catch (URISyntaxException _) {
-            // reported below, without the URL
+            // The failure is reported below, without the URL.
         } catch (UnknownHostException e) {
             throw HedgerowException.causedBy(
                     e,

@@ -139,7 +139,7 @@ public final class Databases {
             if (e.failure() != Failure.GRAPH_NOT_FOUND || !name.equals(Optional.of(SYSTEM))) {
                 throw e;
             }
-            // commands need a session on some graph, which must not write to it
+            // Commands need a session on some graph, which must not write to it.
             Placement any =
                     fleet.graphs(principal, "*", Optional.empty(), 1).stream()
                             .findAny()
@@ -177,7 +177,7 @@ public final class Databases {
             return new Database(
                     name.orElse(address), open(principal, parsed.graph()), parsed.view());
         }
-        // only the owner knows the name behind an id, which a pattern must match
+        // Only the owner knows the name behind an id, which a pattern must match.
         GraphId id =
                 owner.graph()
                         .filter(found ->

@@ -85,7 +85,7 @@ final class EventResource {
                             operations
                                     .list(now, Selection.ALL, Page.Request.first(RECENT))
                                     .operations());
-                    // many commits become one round of events
+                    // Many commits become one round of events.
                     engine.environment().clock().sleep(PAUSE);
                     while (events.open() && !watch.await(OperationResource.BEAT)) {
                         OperationResource.beat(call, events);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A part of the server that owns its rows, use cases and routes. Its constructor takes what it
- * uses, and the node lists all features with {@code new}.
+ * A part of the server that owns its rows and resources. Its constructor takes what it uses, and
+ * the node lists all features with {@code new}.
  */
 public interface Feature extends AutoCloseable {
     List<Route> routes();

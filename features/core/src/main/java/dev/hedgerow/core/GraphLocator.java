@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
-/** Finds graphs in all cells of the fleet, for use cases and for servers that forward requests. */
+/** Finds graphs in all cells of the fleet, for handlers and for servers that forward requests. */
 public final class GraphLocator {
     private static final int PAGE = 1_000;
 

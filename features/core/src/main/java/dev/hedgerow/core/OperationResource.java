@@ -225,7 +225,7 @@ public final class OperationResource {
      * scope.
      */
     private boolean isFor(Principal principal, Operation operation) {
-        // tables have no tenant: their operations count as those of the node's own
+        // Tables have no tenant: their operations count as those of the node's own.
         String tenant =
                 operation.targets().getFirst().kind().equals("table")
                         ? AccessTokens.TENANT

@@ -32,7 +32,7 @@ public record Route(
         record Announced(Function<Object, String> details) implements Audit {}
 
         /**
-         * The use case writes it. {@code AuditTest} calls each such route, and expects its entry.
+         * The handler writes it. {@code AuditTest} calls each such route, and expects its entry.
          */
         record ByItself() implements Audit {}
 
@@ -41,7 +41,7 @@ public record Route(
     }
 
     /**
-     * What the caller needs somewhere. The use case checks it for its graph and branch.
+     * What the caller needs somewhere. The handler checks it for its graph and branch.
      *
      * @param level {@link Privilege#RUN} admits every caller, also one without a grant
      * @param action for the message: {@code create a graph}

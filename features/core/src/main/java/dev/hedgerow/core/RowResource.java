@@ -298,7 +298,7 @@ public final class RowResource {
                 page.next(changes, last -> last.commit().id().toString()));
     }
 
-    /** What readers of an address see: the release of a branch that has one. */
+    /** Opens what readers of an address see: the release of a branch that has one. */
     private GraphView released(Graph graph, ViewAddress at) {
         return engine.queries().releases().view(graph, at);
     }

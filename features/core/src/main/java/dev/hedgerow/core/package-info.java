@@ -1,14 +1,15 @@
 /**
- * What all features of the server share: authorization, the use cases of graphs, and routes without
+ * What all features of the server share: authorization, the resources of graphs, and routes without
  * an HTTP server. REST, MCP and Bolt call it.
  *
- * <p>{@link AccessTokens} finds the {@link Principal} of a request. Each use case first asks the
+ * <p>{@link AccessTokens} finds the {@link Principal} of a request. Each handler first asks the
  * {@link Authorizer}, which alone gives access to graphs, and then calls the database. A write with
  * an idempotency key takes effect at most once: the graph layer guarantees this for rows, merges
  * and new branches, the operations layer for operations, and {@link IdempotentExecutor} for
  * everything else.
  *
- * <p>A {@link Route} pairs an endpoint of {@code api} with its handler. The handler gets the
+ * <p>A resource, such as {@link BranchResource}, has the routes and handlers of one kind of object.
+ * A {@link Route} pairs an endpoint of {@code api} with its handler. The handler gets the
  * authenticated {@link Call} and the request record, runs on a virtual thread and may block. It
  * returns the response record, or a {@link Reply} for a stream. An exception becomes a problem
  * document.

@@ -143,7 +143,7 @@ final class SourceResource {
 
     /** Reads the catalog, and proposes a mapping or completes one. Changes nothing. */
     private Proposal plan(Principal principal, Upstream upstream) {
-        // tables and the operator's directories belong to no graph
+        // Tables and the operator's directories belong to no graph.
         authorizer.checkTenant(principal, Privilege.ADMINISTER, ADD_SOURCE);
         if (SourceContext.isTable(upstream.address())) {
             authorizer.checkOperator(principal, Privilege.ADMINISTER, "follow a table");

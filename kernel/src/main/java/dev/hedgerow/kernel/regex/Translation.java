@@ -37,7 +37,13 @@ public final class Translation {
         /** Java counts a combining mark as part of the word before it. */
         WORDS,
         /** The engines leave a repetition of the empty string at different places. */
-        EMPTY_LOOP
+        EMPTY_LOOP,
+
+        /**
+         * Java ends a counted repetition at its first empty match, though an anchor lets a later
+         * one match text.
+         */
+        ANCHORED_LOOP
     }
 
     /**
@@ -53,6 +59,7 @@ public final class Translation {
     private final long size;
     private int at;
     private int flags;
+    private int anchors;
 
     /**
      * Translates a pattern.
@@ -122,6 +129,8 @@ public final class Translation {
     }
 
     private Part repeated(int depth) {
+        int before = anchors;
+        boolean isGroup = source.startsWith("(", at);
         Part atom = atom(depth);
         Matcher quantifier = QUANTIFIER.matcher(source).region(at, source.length());
         if (!quantifier.lookingAt()) {
@@ -152,6 +161,9 @@ public final class Translation {
         }
         if (atom.canBeEmpty()) {
             caveats.add(Caveat.EMPTY_LOOP);
+            if (isGroup && min > 1 && anchors > before) {
+                caveats.add(Caveat.ANCHORED_LOOP);
+            }
         }
         return new Part(Math.max(1, copies) * (atom.size() + 1), atom.canBeEmpty() || min == 0);
     }
@@ -288,6 +300,7 @@ public final class Translation {
     }
 
     private Part anchor(String anchor, @Nullable Caveat caveat) {
+        anchors++;
         text.append("(?:").append(anchor).append(')');
         if (caveat != null) {
             caveats.add(caveat);

@@ -312,8 +312,8 @@ public final class CheckedTransaction implements AutoCloseable {
     }
 
     /**
-     * The failure for the client. Of all codes, only that of an unknown outcome allows that the
-     * transaction has committed. A driver must still learn that its token has ended.
+     * Returns the failure for the client. Of all codes, only that of an unknown outcome allows that
+     * the transaction has committed. A driver must still learn that its token has ended.
      */
     public HedgerowException reported(HedgerowException failure) {
         return committed().isEmpty()
@@ -327,7 +327,9 @@ public final class CheckedTransaction implements AutoCloseable {
                                 .formatted(failure.failure().sentence()));
     }
 
-    /** Called by the watchdog. An outage or a move ends nothing here: the next request meets it. */
+    /**
+     * The watchdog calls this. An outage or a move ends nothing here: the next request meets it.
+     */
     void watch() {
         noteTermination();
         try {
@@ -353,12 +355,18 @@ public final class CheckedTransaction implements AutoCloseable {
         settings.cancellation().request();
     }
 
-    /** Why the {@link Watchdog} has ended it. It keeps its locks until it is closed. */
+    /**
+     * Returns why the {@link Watchdog} has ended the transaction, which keeps its locks until it is
+     * closed.
+     */
     public Optional<HedgerowException> ended() {
         return Optional.ofNullable(ended).map(this::reported);
     }
 
-    /** Guards its commits, and reports the watchdog's reason in place of its cancellation. */
+    /**
+     * Guards the commits of the work, and reports the watchdog's reason in place of its
+     * cancellation.
+     */
     private <T> T watched(Supplier<T> work) {
         // Nobody may ever read the rows of a request, so it is watched only while it runs.
         if (isRequest()) {
@@ -413,7 +421,7 @@ public final class CheckedTransaction implements AutoCloseable {
                 });
     }
 
-    /** Its commit, if it has changed rows. */
+    /** Returns the commit of the transaction, if it has changed rows. */
     public Optional<CommitTimestamp> committed() {
         return transaction.committed();
     }

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 /**
  * What the JSON Schema of a record component says beyond its Java type. The server enforces the
  * bounds and the default of an integer query parameter. The rest only describes the API: the routes
- * and use cases validate.
+ * and handlers validate.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -352,7 +352,7 @@ public final class ImportResource {
     private Schema export(Principal principal, String graph, Path file) {
         try (var writer =
                 new RowWriter(new BufferedOutputStream(Files.newOutputStream(file)), "export")) {
-            // the import changes the head, whatever is released
+            // The import changes the head, whatever is released.
             var head = core.rows().pin(principal, graph, ViewAddress.MAIN, false);
             core.rows().export(principal, graph, head, writer);
             try (var view =

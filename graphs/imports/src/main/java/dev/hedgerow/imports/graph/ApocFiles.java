@@ -64,8 +64,8 @@ public final class ApocFiles {
     public static void csv(List<GraphFile> files, GraphSink sink) {
         sink.note("CSV has no types: a column gets the type that all of its values show.");
         for (GraphFile file : files) {
-            char separator =
-                    FileFormat.head(file.path()).replaceFirst("(?s)^[^_]*_\\w+\"?", "").charAt(0);
+            String rest = FileFormat.head(file.path()).replaceFirst("(?s)^[^_]*_\\w+\"?", "");
+            char separator = rest.isEmpty() ? ',' : rest.charAt(0);
             var header = new ArrayList<@Nullable String>();
             var columns = new PropertyValues.Columns();
             file.records(

@@ -337,12 +337,18 @@ final class ArchivesTest {
         try (var server = new LiveServer(folder)) {
             server.towns("shop");
             Core all = server.node().core();
-            var dump = all.catalog().dump(all.accessTokens().caller(server.token(), ""), "shop");
+            var shop =
+                    all.authorizer()
+                            .whole(all.accessTokens().caller(server.token(), ""), "dump", "shop");
             assertThatThrownBy(() ->
-                            dump.accept(_ -> {
-                                hibernate(server);
-                                ok(server.post(SHOP + "/wake", null));
-                            }))
+                            all.graphs()
+                                    .dump(
+                                            shop,
+                                            all.engine().parts().attachments(),
+                                            _ -> {
+                                                hibernate(server);
+                                                ok(server.post(SHOP + "/wake", null));
+                                            }))
                     .hasMessageContaining("repeat the dump");
         }
     }

@@ -336,7 +336,7 @@ final class AutomationTest {
                         LoadRequest.Mode.MERGE);
 
         assertThatThrownBy(() ->
-                        core.rows()
+                        core.loads()
                                 .load(
                                         core.accessTokens().caller(server.token(), ""),
                                         "towns",

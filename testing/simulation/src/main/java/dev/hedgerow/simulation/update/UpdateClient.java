@@ -86,14 +86,14 @@ final class UpdateClient {
         Statement statement = request.statement();
         var author = new WriteAccess.Author(author(statement), "", Optional.of(request.key()));
         QueryAnswer answer;
-        QueryRequest request = statement.request();
+        QueryRequest query = statement.request();
         try (var transaction =
                 session.queries()
                         .begin(
                                 session.graph(),
                                 ViewAddress.MAIN,
-                                GraphTransaction.Options.of(request))) {
-            answer = transaction.answer(request, _ -> author);
+                                GraphTransaction.Options.of(query))) {
+            answer = transaction.answer(query, _ -> author);
         } catch (HedgerowException e) {
             complaint = String.valueOf(e);
             boolean allowed = ALLOWED.contains(e.failure()) || e.failure().kind().ours();
