@@ -158,7 +158,8 @@ final class CypherPortsTest {
     void longReadEndsWithItsToken(Port port) {
         var ann = Writer.of(port, "read");
         String endless =
-                ann.revocation() + " UNWIND range(1, 1000000000000) AS i RETURN sum(i % 7)";
+                ann.revocation()
+                        + " UNWIND range(1, 1000000) AS i UNWIND range(1, 1000000) AS j RETURN sum(i % j)";
 
         assertThat(ann.run(endless, true).orElseThrow()).contains(ann.revoked());
     }
