@@ -673,6 +673,7 @@ rules:
                 expected.addAll(
                         List.of("admin|protect a branch|g|done", "admin|create a token||done"));
             }
+            assertThat(server.get("/v1/graphs/g").status()).isEqualTo(200);
             server.ended(server.delete("/v1/graphs/g?purge=true").text("id"));
             expected.add("admin|purge a graph|g|done");
             east.node().core().audit().flush();

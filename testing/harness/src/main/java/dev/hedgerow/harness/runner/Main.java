@@ -36,11 +36,11 @@ final class Main {
         long start = System.nanoTime();
         Runtime.getRuntime().addShutdownHook(new Thread(Main::killDescendants));
         Selection selection = Selection.parse(List.of(arguments));
-        List<Path> modules = selection.modules().stream().map(Repository::file).toList();
+        List<Path> modules = selection.directories().stream().map(Repository::file).toList();
         var report = new Report(System.out, expectedSkips(selection.tier()));
         Optional<Coverage> coverage =
                 selection.tier() == Tier.ALL ? Optional.of(new Coverage()) : Optional.empty();
-        var options = new ArrayList<>(selection.tier().properties());
+        var options = new ArrayList<>(selection.tier().options());
         coverage.map(Coverage::agent).ifPresent(options::add);
         options.addAll(selection.properties());
 
@@ -91,6 +91,9 @@ final class Main {
 
     private void enqueue(Suite suite, Deque<Task> tasks) throws IOException {
         for (String className : suite.classes()) {
+            if (!selection.includes(suite.module(), className)) {
+                continue;
+            }
             selection.selectors(className).forEach(each -> tasks.add(new Task(suite, each)));
         }
     }

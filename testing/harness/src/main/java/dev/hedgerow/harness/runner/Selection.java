@@ -1,12 +1,14 @@
 package dev.hedgerow.harness.runner;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The arguments of {@code ./hedgerow test}.
  *
- * @param modules directories relative to the root
+ * @param modules directories relative to the root; {@code DIRECTORY:PACKAGE} selects only the
+ *     packages whose names end with PACKAGE
  * @param classes simple names of test classes, each with an optional {@code #method}; empty for all
  * @param properties {@code -Dname=value} for the workers
  */
@@ -30,6 +32,20 @@ record Selection(Tier tier, List<String> modules, List<String> classes, List<Str
             }
         }
         return new Selection(tier, modules, classes, properties);
+    }
+
+    List<String> directories() {
+        return modules.stream().map(each -> each.split(":", -1)[0]).distinct().toList();
+    }
+
+    /** Whether a class of a module is in a selected package. */
+    boolean includes(Path module, String className) {
+        String own = className.substring(0, className.lastIndexOf('.'));
+        return modules.stream()
+                .map(each -> each.split(":", -1))
+                .anyMatch(each ->
+                        module.endsWith(each[0])
+                                && (each.length == 1 || own.endsWith("." + each[1])));
     }
 
     /** A class that is asked for by name runs whatever its tier. */

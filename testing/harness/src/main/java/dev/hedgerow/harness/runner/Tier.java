@@ -21,16 +21,19 @@ enum Tier {
         };
     }
 
-    /** Defaults for the workers; the command line overrides them. */
-    List<String> properties() {
-        return this == ALL ? List.of("-Dscale=1", "-Dseed=new") : List.of();
+    /** Returns default options for the workers, which the command line overrides. */
+    List<String> options() {
+        // The long random tests run for minutes, in which C2 repays its CPU time.
+        return this == ALL
+                ? List.of("-Dscale=1", "-Dseed=new", "-XX:TieredStopAtLevel=4")
+                : List.of();
     }
 
     /** The time budget on two cores, including the build. */
     Optional<Duration> budget() {
         return switch (this) {
-            case FAST -> Optional.of(Duration.ofMinutes(10));
-            case SYSTEM -> Optional.of(Duration.ofMinutes(30));
+            case FAST -> Optional.of(Duration.ofMinutes(8));
+            case SYSTEM -> Optional.of(Duration.ofMinutes(20));
             case ALL -> Optional.empty();
         };
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.harness.runner.WorkerEvent.Kind;
 import java.io.ByteArrayOutputStream;
@@ -154,5 +155,16 @@ final class RunnerTest {
         assertThat(passes(result, Optional.of(ExpectedSkips.parse(List.of(test + " why")))))
                 .isTrue();
         assertThatThrownBy(() -> ExpectedSkips.parse(List.of(test))).hasMessageContaining("reason");
+    }
+
+    @Test
+    void packageOfAModuleIsSelectedWithoutItsOtherClasses() {
+        var selection = Selection.parse(List.of("features/reviews", "node/server:live.reviews"));
+        Path server = Repository.file("node/server");
+
+        assertThat(selection.directories()).containsExactly("features/reviews", "node/server");
+        assertThat(selection.includes(Repository.file("features/reviews"), "a.b.AnyTest")).isTrue();
+        assertThat(selection.includes(server, "a.live.reviews.MergeTest")).isTrue();
+        assertThat(selection.includes(server, "a.live.bolt.BoltTest")).isFalse();
     }
 }
