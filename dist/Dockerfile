@@ -9,7 +9,8 @@ RUN archive=$(./hedgerow package) \
 
 FROM debian:13-slim
 COPY --from=build /opt/hedgerow /opt/hedgerow
-RUN useradd --no-create-home --uid 7420 --home-dir /var/lib/hedgerow hedgerow \
+RUN apt-get update && apt-get install --yes --no-install-recommends curl && rm -r /var/lib/apt/lists/* \
+    && useradd --no-create-home --uid 7420 --home-dir /var/lib/hedgerow hedgerow \
     && install --directory --owner hedgerow --mode 700 /var/lib/hedgerow
 USER hedgerow
 WORKDIR /var/lib/hedgerow
@@ -17,5 +18,8 @@ VOLUME /var/lib/hedgerow
 # A node that listens beyond loopback needs TLS or HEDGEROW_INSECURE=true; the operator has to choose.
 ENV PATH=/opt/hedgerow/bin:$PATH HEDGEROW_DATA=/var/lib/hedgerow HEDGEROW_BIND=0.0.0.0
 EXPOSE 7420 7421 7687
+# node.json has the scheme and the port, however they were set. The check sends no token, so it need not verify the certificate.
+HEALTHCHECK --interval=10s --timeout=5s --start-period=2m \
+    CMD curl --fail --silent --show-error --insecure --noproxy '*' "$(grep -Eo 'https?://[^"]+' "$HEDGEROW_DATA/node.json")/readyz"
 ENTRYPOINT ["hedgerow"]
 CMD ["up"]

@@ -6,6 +6,7 @@ on:
   pull_request:
   schedule:
     - cron: '17 2 * * *'
+  workflow_call:
 
 permissions:
   contents: read
@@ -17,7 +18,8 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    # --all takes several hours on two cores, and GitHub allows six.
+    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
     env:
       TIER: ${{ github.event_name == 'schedule' && '--all' || '--system' }}
     steps:
@@ -29,8 +31,10 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      - name: Install the programs of the tier
+        run: sudo env "PATH=$PATH" testing/install-clients "$TIER" --programs
       - name: Test
-        # root creates the network namespaces and mounts of the fault tests
+        # The fault tests need root to create network namespaces and mounts.
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run "$TIER"
       - name: Keep logs and coverage
         if: failure() || github.event_name == 'schedule'

@@ -1,4 +1,4 @@
-# Builds and smoke-tests the artifacts of a tag. Publishing them is the owner's step.
+# Tests a tag, then builds and smoke-tests its artifacts. Publishing them is the owner's step.
 name: Release
 
 on:
@@ -10,7 +10,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   package:
+    needs: test
     strategy:
       fail-fast: false
       matrix:
