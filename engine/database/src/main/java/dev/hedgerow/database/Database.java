@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A graph database in a directory, in this process. It owns the store, the queries and the
- * background work. A commit is on the disk when its call returns. Thread-safe.
+ * background work. A commit is durable when its call returns. Thread-safe.
  *
  * {@snippet :
  * try (Database db = Database.open(Path.of("data"))) {
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * }
  *
  * <p>All failures are a {@link HedgerowException}, whose {@link HedgerowException#failure failure}
- * is one of a closed list. After {@link #close}, that is SHUTTING_DOWN.
+ * is one of a closed list. After {@link #close}, calls fail with SHUTTING_DOWN.
  */
 public final class Database implements AutoCloseable {
     private static final int PAGE = 1_000;
@@ -58,15 +58,15 @@ public final class Database implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** {@link #open(Path, DatabaseOptions)} with the default options. */
+    /** Opens a database with the default options; see {@link #open(Path, DatabaseOptions)}. */
     public static Database open(Path directory) {
         return open(directory, DatabaseOptions.DEFAULT);
     }
 
     /**
-     * Opens a database, and creates it if the directory is new or empty. After a crash it has all
-     * acknowledged commits, without a repair. {@code hedgerow up --data} can serve the directory
-     * while no program has it open.
+     * Opens a database, and creates it if the directory is new or empty. After a crash the database
+     * has all acknowledged commits, and needs no repair. {@code hedgerow up --data} can serve the
+     * directory while no program has it open.
      *
      * @throws HedgerowException LOCKED if it is open, in this process or another; WRONG_STATE for a
      *     directory with other files, or that of a cluster or fleet; CORRUPT; INPUT_OUTPUT
@@ -83,10 +83,10 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * For a server: a database on a store that is open already, and closes with it. The server
-     * starts the {@link #engine} when it has added its features.
+     * Creates the database of a server on an open store, which the database then closes. The server
+     * starts the {@link #engine} after it has added its features.
      *
-     * @param uploads for the temporary files of large loads
+     * @param uploads the directory for the temporary files of large loads
      */
     public static Database on(
             Store store,
@@ -100,7 +100,7 @@ public final class Database implements AutoCloseable {
                 Optional.empty());
     }
 
-    /** For a server: the components, which it calls with the rights of its own callers. */
+    /** Returns the components, which a server calls with the rights of its own callers. */
     public Engine engine() {
         return engine;
     }
@@ -130,7 +130,7 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * A session on a branch or on a state of the past.
+     * Returns a session on a branch, or on an earlier state.
      *
      * @param address {@code shop} for main, {@code shop@trial} for a branch or tag, {@code
      *     shop@co_…} for a commit, or {@code shop@2026-01-31T12:00:00Z} for main at a time
@@ -147,7 +147,7 @@ public final class Database implements AutoCloseable {
         });
     }
 
-    /** The names of the graphs, in their order. */
+    /** Returns the names of the graphs, sorted. */
     public List<String> graphs() {
         return program.call(() ->
                 new GraphPattern("*")
@@ -207,8 +207,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Erases a graph from all files, for ever. An erasure that a crash or {@link #close} interrupts
-     * continues at the next start.
+     * Erases a graph from all files, permanently. An erasure that a crash or {@link #close}
+     * interrupts continues at the next start.
      *
      * @param nameOrId a name means a deleted graph only if no graph has it now
      * @throws HedgerowException GRAPH_NOT_FOUND; WRONG_STATE once a server has run on the directory
@@ -228,8 +228,8 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Erases a node with its edges from every commit of every branch, and from all files. That
-     * reads the whole history and rewrites the files of the graph.
+     * Erases a node with its edges from every commit of every branch, and from all files. The
+     * erasure reads the whole history and rewrites the files of the graph.
      *
      * @param node {@code NodeKey.of("Person", "ann")}; in an open graph {@code NodeKey.of("Node",
      *     elementId)}
@@ -261,10 +261,10 @@ public final class Database implements AutoCloseable {
 
     /**
      * Cancels running statements, rolls open transactions back, and releases the directory, also on
-     * an interrupted thread. Background work continues at the next start. It can be called again.
+     * an interrupted thread. Background work continues at the next start. The call can be repeated.
      *
      * @throws HedgerowException WRONG_STATE after 30 seconds, if a view from {@link Session#graph}
-     *     is still being read. The directory is released when that is closed.
+     *     is still being read. The directory is released when that view is closed.
      */
     @Override
     public void close() {

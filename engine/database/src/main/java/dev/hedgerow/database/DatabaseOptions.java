@@ -14,10 +14,11 @@ import java.util.Objects;
  *     that need more are read from files, which is slower.
  * @param workingBytes the heap for the rows that running statements sort, group and return; at
  *     least 1 MiB
- * @param threads how many statements compute at the same time; further ones take turns
- * @param timeout of a statement, with its waits for locks; from a millisecond to a day. Commands
- *     for indexes and constraints, migrations, merges and erasures have none.
- * @param actor the name in the history of the commits
+ * @param threads how many statements compute at the same time; further statements share them in
+ *     time slices
+ * @param timeout the limit for a statement, including its waits for locks; from a millisecond to a
+ *     day. Commands for indexes and constraints, migrations, merges and erasures have none.
+ * @param actor the name that commits record as their author
  * @param models compute vectors for {@code @embed}. The program closes them after the database.
  * @param environment the clock, threads and randomness
  */
@@ -34,8 +35,8 @@ public record DatabaseOptions(
     private static final int ACTOR_MAX = 64;
 
     /**
-     * A quarter of the maximum heap for graphs, an eighth for statements, a thread for each CPU, a
-     * day for a statement, the actor {@code embedded}, and no models.
+     * The defaults are a quarter of the maximum heap for graphs, an eighth for statements, a thread
+     * for each CPU, a day for a statement, the actor {@code embedded}, and no models.
      */
     public static final DatabaseOptions DEFAULT =
             new DatabaseOptions(

@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The result of an erasure. It names no key.
+ * The result of an erasure. The report names no key.
  *
  * @param erased what was erased
- * @param removed the numbers of removed versions by kind. Those of an interrupted attempt can be
- *     missing.
+ * @param removed the numbers of removed versions by kind. They can omit an interrupted attempt.
  * @param members the nodes whose files were cleaned; empty for a node that runs alone
  * @param remaining where the data can still be
  */

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the parameters of a program into the values of Cypher. */
+/** Converts the parameters of a program into Cypher values, and copies mutable ones. */
 final class JavaValues {
     private static final int DEPTH_MAX = 64;
 

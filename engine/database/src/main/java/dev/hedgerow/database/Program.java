@@ -37,8 +37,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * The program that embeds a database, as its only caller. It may do everything until the database
- * closes. Thread-safe.
+ * The program that embeds a database, and is its only caller. The program has all rights until the
+ * database closes. Thread-safe.
  */
 final class Program implements Access, Dbms.Catalog {
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
@@ -65,7 +65,7 @@ final class Program implements Access, Dbms.Catalog {
         return options.timeout();
     }
 
-    /** Runs a call of the API. {@link #close} waits for it. */
+    /** Runs a call of the API, for which {@link #close} waits. */
     <T> T call(Supplier<T> work) {
         count(1);
         try {
@@ -101,7 +101,7 @@ final class Program implements Access, Dbms.Catalog {
                 Failure.SHUTTING_DOWN, "The database is closed. Open it again.");
     }
 
-    /** Refuses new calls, cancels the running ones and gives them time to return. */
+    /** Rejects new calls, cancels the running calls, and gives them time to return. */
     void close() {
         isClosed = true;
         engine.endTransactions(closed());
@@ -117,7 +117,7 @@ final class Program implements Access, Dbms.Catalog {
         }
     }
 
-    /** Waits for an operation, and fails as it has. */
+    /** Waits for an operation to end, and throws its failure. */
     Operation await(OperationId id) {
         Operation operation;
         try {
@@ -144,7 +144,7 @@ final class Program implements Access, Dbms.Catalog {
         return operation;
     }
 
-    /** One transaction that changes the catalog, and the placements with it. */
+    /** Runs one transaction that changes both the catalog and the placements. */
     <T> T changeCatalog(BiFunction<Transaction, CatalogChanges.Change, T> work) {
         try (var change = engine.cells().catalog().begin()) {
             return engine.store().transact(tx -> work.apply(tx, change));
@@ -152,7 +152,7 @@ final class Program implements Access, Dbms.Catalog {
     }
 
     GraphId createGraph(String name, String schema) {
-        // the registry places graphs only in a cell that has reported its room
+        // The registry places graphs only in a cell that has reported its free space.
         File disk = engine.graphs().temporaryFolder().toFile();
         var load =
                 new Cell.Load(
@@ -217,7 +217,7 @@ final class Program implements Access, Dbms.Catalog {
 
     @Override
     public void confirmCommit(Transaction tx, Graph committed, String branch) {
-        // a program may do everything
+        // The program has all rights, so nothing can have been revoked.
     }
 
     @Override

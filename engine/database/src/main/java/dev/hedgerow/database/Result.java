@@ -11,14 +11,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a statement. It stays valid after its transaction.
+ * The outcome of a statement. The result stays valid after its transaction has ended.
  *
  * @param rows empty if they were streamed
  * @param counters what the statement has created, deleted and set
- * @param commit of a statement that has changed rows outside of an explicit transaction
+ * @param commit the commit of a statement that has changed rows outside of an explicit transaction
  * @param warnings about labels, types and properties that the statement reads and the graph lacks
- * @param plan of {@code EXPLAIN} and {@code PROFILE}: step, details, estimate, and the measured
- *     rows and milliseconds
+ * @param plan the plan of {@code EXPLAIN} and {@code PROFILE}: step, details, estimate, and the
+ *     measured rows and milliseconds
  */
 public record Result(
         List<String> columns,
@@ -34,7 +34,7 @@ public record Result(
     }
 
     /**
-     * The only row.
+     * Returns the only row.
      *
      * @throws HedgerowException INVALID_REQUEST if there are none or several
      */

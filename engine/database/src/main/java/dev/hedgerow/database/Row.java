@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * A row of a {@link Result}. Values are null, {@code Boolean}, {@code Long}, {@code Double}, {@code
  * BigDecimal}, {@code String}, {@code List}, {@code Map}, the types of {@code java.time}, and
  * {@link NodeValue}, {@link RelationshipValue}, {@link PathValue}, {@link DurationValue} and their
- * siblings. Nodes and relationships keep the version of the graph in memory that they are from. To
- * recognize one in another result, compare its {@code id()}.
+ * siblings. Nodes and relationships keep their graph version in memory. To recognize an entity in
+ * another result, compare its {@code id()}.
  *
  * <p>The typed methods fail with INVALID_REQUEST for an unknown column, for null, and for a value
  * of another type.
@@ -35,7 +35,7 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
         return values.get(index);
     }
 
-    /** The value of a column as a type: {@code get("born", LocalDate.class)}. */
+    /** Returns the value of a column as a type: {@code get("born", LocalDate.class)}. */
     public <T> T get(String column, Class<T> type) {
         Object value = get(column);
         if (value == null || !type.isInstance(value)) {
@@ -60,7 +60,7 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
         return get(column, Long.class);
     }
 
-    /** Any number, as the nearest double. */
+    /** Returns a number of any type as the nearest double. */
     public double number(String column) {
         return get(column, Number.class).doubleValue();
     }
@@ -73,7 +73,7 @@ public record Row(List<String> columns, List<@Nullable Object> values) {
         return get(column, List.class);
     }
 
-    /** A vector of a typed graph, or a list of numbers. */
+    /** Returns a vector of a typed graph, or a list of numbers, as its coordinates. */
     public float[] vector(String column) {
         float[] coordinates = VectorValue.coordinates(get(column));
         return coordinates != null

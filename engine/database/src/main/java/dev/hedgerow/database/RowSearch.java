@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds rows of one type, or of all types of an interface or pairs of an edge type, by property
- * values. It also has the request and the result of a ranked search.
+ * Finds rows by property values: those of one type, of all types that implement an interface, or of
+ * all endpoint pairs of an edge type. This class also holds the records of a ranked search.
  */
 public final class RowSearch {
     private RowSearch() {}
@@ -41,7 +41,8 @@ public final class RowSearch {
      * A search by property values.
      *
      * @param type a node type, an edge type or an interface
-     * @param values raw, as in a row, by the names of properties; null finds rows without a value
+     * @param values unparsed values as in a loaded row, by property name; null finds rows without a
+     *     value
      * @param after the last row of the previous page
      * @param limit the maximum number of rows, at least 1
      */
@@ -66,10 +67,10 @@ public final class RowSearch {
     }
 
     /**
-     * A page of rows, ordered by type and key. They are either all nodes or all edges.
+     * A page of rows, ordered by type and key. The rows are either all nodes or all edges.
      *
      * @param graph the graph's name
-     * @param next the position of the next page; empty on the last one
+     * @param next the position of the next page; empty on the last page
      */
     public record Found(
             String graph,
@@ -79,12 +80,12 @@ public final class RowSearch {
             Optional<EntityKey> next) {}
 
     /**
-     * A search by words and by meaning.
+     * A hybrid search: full-text and by vector similarity.
      *
      * @param text empty to search only by the vector
-     * @param meaning where the vector of the search comes from
+     * @param meaning the source of the query vector
      * @param types the types or labels of the hits; empty for all
-     * @param limit the most hits, at least 1
+     * @param limit the maximum number of hits, at least 1
      */
     public record RankRequest(
             String text,
@@ -105,12 +106,12 @@ public final class RowSearch {
     }
 
     /**
-     * @param vector instead of that of the text; empty if there is none
-     * @param model embeds the text for vectors without {@code @embed}
+     * @param vector replaces the embedding of the text; empty to embed the text
+     * @param model embeds the text for vector properties without {@code @embed}
      */
     public record VectorSource(List<Double> vector, Optional<String> model) {}
 
-    /** Of the rankings in their fusion; 0 leaves one out. */
+    /** The weights of the two rankings in their fusion. A weight of 0 omits that ranking. */
     public record Weights(double text, double vector) {}
 
     /**
@@ -127,7 +128,7 @@ public final class RowSearch {
             Set<String> vectors,
             long missingVectors,
             List<String> warnings) {
-        /** The same hits with further warnings first. */
+        /** Returns these hits with further warnings before their own. */
         public RankedHits withWarnings(List<String> more) {
             return new RankedHits(
                     graph,
@@ -141,7 +142,7 @@ public final class RowSearch {
 
     /**
      * @param entity a node or relationship of the version
-     * @param textRank from 1; empty if it is not among the best matches of the words
+     * @param textRank starts at 1; empty if the entity is not among the best full-text matches
      */
     public record Hit(
             Object entity,
@@ -151,7 +152,7 @@ public final class RowSearch {
             Optional<Passage> passage) {}
 
     /**
-     * @param matches the {@code [from, to)} of each in UTF-16 units
+     * @param matches the range {@code [from, to)} of each match in the text, in UTF-16 units
      */
     public record Passage(String property, String text, List<List<Long>> matches) {}
 
@@ -161,9 +162,9 @@ public final class RowSearch {
     }
 
     /**
-     * A page of the rows of a view that match.
+     * Returns a page of the matching rows of a view.
      *
-     * @param graph the name for the result
+     * @param graph the graph's name, for the result
      */
     public static Found search(GraphView view, String graph, FindRequest requested) {
         Schema schema = view.schema();
@@ -176,7 +177,7 @@ public final class RowSearch {
         }
         var nodes = new ArrayList<Node>();
         var edges = new ArrayList<Edge>();
-        // one more than requested shows whether there is a next page
+        // One row more than requested shows whether there is a next page.
         int max = requested.limit() + 1;
         for (EntityType type : types(schema, requested)) {
             switch (type) {
@@ -230,8 +231,8 @@ public final class RowSearch {
     }
 
     /**
-     * Declarations of one edge type can have different properties, and those without a requested
-     * value cannot match. If none remains, all are searched, which reports the unknown property.
+     * Omits the edge types that lack a requested property, since declarations of one edge type can
+     * differ. If no type remains, it returns all, so that the search reports the unknown property.
      */
     public static List<EntityType> withProperties(
             List<EntityType> types, Map<String, @Nullable Object> values) {
@@ -248,8 +249,8 @@ public final class RowSearch {
     }
 
     /**
-     * The node type with this name, the types that implement the interface, or else the pairs of
-     * the edge type.
+     * Returns the node type with this name, the types that implement this interface, or else the
+     * endpoint pairs of this edge type.
      */
     public static List<EntityType> named(Schema schema, String name) {
         Optional<InterfaceType> shared = schema.interfaceType(name);
@@ -259,7 +260,7 @@ public final class RowSearch {
         return schema.node(name).map(List::<EntityType>of).orElseGet(() -> edgeTypes(schema, name));
     }
 
-    /** The pairs of the edge type with this declared or qualified name; at least one. */
+    /** Returns the endpoint pairs, at least one, of a declared or qualified edge type name. */
     public static List<EntityType> edgeTypes(Schema schema, String name) {
         List<EntityType> pairs = List.copyOf(schema.edges(name));
         if (!pairs.isEmpty()) {

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A graph at one address: the head of a branch, or a commit, tag or time, which can only be read.
- * It holds no resources, and needs no closing. Thread-safe.
+ * A graph at one address: the head of a branch, or a commit, tag or time, which can only be read. A
+ * session holds no resources, and needs no closing. Thread-safe.
  *
  * <p>Parameters are null, booleans, numbers, strings, {@code UUID}s (as strings), values of {@code
  * java.time}, and arrays, collections and maps of those. {@link Row} has the types of results. A
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private static final int PAGE = 1_000;
 
-    /** The rows that are searched for obstacles before a migration, which checks all anyway. */
+    /** The number of rows that a plan searches for obstacles. The migration checks all rows. */
     private static final long SAMPLED_ROWS = 10_000;
 
     private final Program program;
@@ -62,8 +62,8 @@ public final class Session {
     }
 
     /**
-     * The same address, with a message for the commits that change rows: who has done what, and
-     * why. Without one, that is the first statement that writes, without its values.
+     * Returns a session on the same address whose commits of rows have this message. The default
+     * message is the first statement that writes, without its values.
      *
      * @param text at most 4,096 characters
      */
@@ -71,15 +71,15 @@ public final class Session {
         return new Session(program, graph, at, Optional.of(text));
     }
 
-    /** {@link #run(String, Map)} without parameters. */
+    /** Runs a statement without parameters; see {@link #run(String, Map)}. */
     public Result run(String cypher) {
         return run(cypher, Map.of());
     }
 
     /**
-     * Runs a statement as a transaction of its own, and returns all its rows. It sees every commit
-     * before it. A statement that writes is repeated if another one has changed what it read.
-     * Commands such as {@code CREATE CONSTRAINT} return when their rule holds.
+     * Runs a statement as a transaction of its own, and returns all its rows. The statement sees
+     * all earlier commits. A statement that writes is retried if another commit has changed what it
+     * read. Commands such as {@code CREATE CONSTRAINT} return when their rule holds.
      *
      * @throws HedgerowException CYPHER_INVALID; ROWS_INVALID if a constraint would be violated;
      *     DEADLINE_EXCEEDED; LIMIT_EXCEEDED if the rows exceed the working memory, which {@link
@@ -92,9 +92,9 @@ public final class Session {
     }
 
     /**
-     * Like {@link #run(String, Map)}, but passes the rows on while the statement runs, on the
-     * calling thread. A result of any size needs little memory. An exception of the consumer ends
-     * it, but a statement that writes has committed before its first row.
+     * Runs a statement like {@link #run(String, Map)}, but passes the rows to a consumer while it
+     * runs, on the calling thread. A result of any size needs little memory. An exception from the
+     * consumer ends the statement, but a statement that writes has committed before its first row.
      *
      * @return the columns, counters and commit, without rows
      */
@@ -115,7 +115,8 @@ public final class Session {
 
     /**
      * Begins a transaction that reads one snapshot. If it writes, it fails with
-     * TRANSACTION_CONFLICT when another commit has changed what it has read; run it again then.
+     * TRANSACTION_CONFLICT when another commit has changed what it has read. The caller should then
+     * retry it.
      */
     public SessionTransaction beginSerializable() {
         return begin(false, true);
@@ -135,7 +136,7 @@ public final class Session {
                         program, new CheckedTransaction(engine, program, graph, at, settings)));
     }
 
-    /** The graph can have been deleted since the session was made. */
+    /** Runs a call after checking that the graph still exists. */
     private <T> T call(Supplier<T> work) {
         return program.call(() -> {
             var _ = engine.graphs().entry(graph.id());
@@ -144,10 +145,10 @@ public final class Session {
     }
 
     /**
-     * Searches all full-text indexes by words, and all vectors with a model by meaning, and fuses
-     * the rankings.
+     * Runs a hybrid search: it searches all full-text indexes and all vectors that have a model,
+     * and fuses the rankings.
      *
-     * @param limit the most hits, at least 1
+     * @param limit the maximum number of hits, at least 1
      * @throws HedgerowException INVALID_REQUEST if the graph has no such index
      */
     public RowSearch.RankedHits search(String text, int limit) {
@@ -155,7 +156,7 @@ public final class Session {
     }
 
     /**
-     * {@link #search(String, int)} with a vector that the program has computed.
+     * Searches like {@link #search(String, int)}, with a vector that the program has computed.
      *
      * @param text empty to search only by the vector
      */
@@ -177,7 +178,7 @@ public final class Session {
                         program.timeout()));
     }
 
-    /** {@link #search(String, int)} with weights, a model, or only for some types. */
+    /** Searches like {@link #search(String, int)}, with weights, a model or selected types. */
     public RowSearch.RankedHits search(RowSearch.RankRequest request) {
         return call(
                 () -> HybridSearch.run(engine.queries(), graph, at, request, program.account()));
@@ -193,8 +194,8 @@ public final class Session {
     }
 
     /**
-     * The steps that {@link #applySchema} would take, each with the rows that prevent it. Writes
-     * nothing.
+     * Returns the steps that {@link #applySchema} would take, each with the rows that prevent it.
+     * The call writes nothing.
      */
     public List<SchemaMigrationResult.Assessment> planSchema(String schema) {
         return call(() ->
@@ -205,8 +206,8 @@ public final class Session {
      * Migrates the branch to a schema, as one commit, and returns when its indexes are filled.
      * Readers and writers continue meanwhile. The history keeps what the schema drops.
      *
-     * @param schema the complete text, in the schema language. <b>What it lacks is dropped:</b>
-     *     start from {@link #schema}, and look at {@link #planSchema}.
+     * @param schema the complete text, in the schema language. <b>Whatever the text omits is
+     *     dropped:</b> start from {@link #schema}, and look at {@link #planSchema}.
      * @throws HedgerowException SCHEMA_INVALID, with the rows that prevent the migration
      */
     public void applySchema(String schema) {
@@ -241,7 +242,8 @@ public final class Session {
     }
 
     /**
-     * Names the state at this address for ever: {@code db.session("shop@" + name)} reads it.
+     * Gives the state at this address a permanent name: {@code db.session("shop@" + name)} reads
+     * it.
      *
      * @throws HedgerowException ALREADY_EXISTS
      */
@@ -259,12 +261,12 @@ public final class Session {
                                 })));
     }
 
-    /** The newest commits of the branch, the newest first. */
+    /** Returns the latest commits of the branch, newest first. */
     public List<Commit> log(int limit) {
         return call(() -> graph.log(branch(), Optional.empty(), limit));
     }
 
-    /** The names of all branches of the graph, in their order. */
+    /** Returns the names of all branches of the graph, sorted. */
     public List<String> branches() {
         return call(() ->
                 Stream.iterate(
@@ -279,7 +281,7 @@ public final class Session {
     /**
      * Deletes a branch of the graph. Its open transactions fail.
      *
-     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE for main, and for a branch that has
+     * @throws HedgerowException BRANCH_NOT_FOUND; WRONG_STATE for main, and for the parent of other
      *     branches
      */
     public void deleteBranch(String name) {
@@ -302,7 +304,7 @@ public final class Session {
     }
 
     /**
-     * {@link #merge(String)} with resolutions, a message or a condition.
+     * Merges like {@link #merge(String)}, with resolutions, a message or a condition.
      *
      * @param options such as {@code request -> request.message("Add the prices")}
      */
@@ -319,17 +321,17 @@ public final class Session {
     }
 
     /**
-     * The graph, for all that needs no Cypher: differences, the history of a node, reverts and bulk
-     * loads. Close its views before the database.
+     * Returns the graph, for work that needs no Cypher: diffs, the history of a node, reverts and
+     * bulk loads. Close its views before you close the database.
      */
     public Graph graph() {
         return call(() -> graph);
     }
 
     /**
-     * Resolves the conflicts of the kind DUPLICATE, where this branch and another one of an open
-     * graph have each created a node with the same unique value. This branch's node becomes the
-     * other one's, with its relationships, so that a merge can follow.
+     * Resolves DUPLICATE conflicts in an open graph, where this branch and the branch {@code into}
+     * have each created a node with the same unique value. This branch's node takes the id of the
+     * other node and keeps its relationships, so that a merge can follow.
      */
     public WriteOutcome.Committed unify(String into) {
         return call(() ->

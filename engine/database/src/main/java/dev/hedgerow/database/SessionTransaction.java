@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several statements that see their own changes and become one commit. Closing it without {@link
- * #commit} rolls it back, and so does a failed statement. One thread uses it at a time.
+ * A transaction of several statements, which see its changes and become one commit. Closing the
+ * transaction without {@link #commit} rolls it back, and so does a failed statement. Not
+ * thread-safe.
  *
  * <p>A transaction changes either rows, or indexes and constraints.
  */
@@ -33,7 +34,7 @@ public final class SessionTransaction implements AutoCloseable {
         this.transaction = transaction;
     }
 
-    /** {@link #run(String, Map)} without parameters. */
+    /** Runs a statement without parameters; see {@link #run(String, Map)}. */
     public Result run(String cypher) {
         return run(cypher, Map.of());
     }
@@ -42,7 +43,8 @@ public final class SessionTransaction implements AutoCloseable {
      * Runs a statement, and returns all its rows.
      *
      * @throws HedgerowException as {@link Session#run(String, Map)}; TRANSACTION_CONFLICT, also for
-     *     a deadlock; LOCKED after a minute's wait for a lock; WRONG_STATE after its end
+     *     a deadlock; LOCKED after a minute's wait for a lock; WRONG_STATE if the transaction has
+     *     ended
      */
     public Result run(String cypher, Map<String, ? extends @Nullable Object> parameters) {
         var rows = new ArrayList<Row>();
@@ -64,7 +66,7 @@ public final class SessionTransaction implements AutoCloseable {
                 .with(rows);
     }
 
-    /** See {@link Session#stream}. The consumer cannot use this transaction. */
+    /** Streams rows like {@link Session#stream}. The consumer cannot use this transaction. */
     public Result stream(
             String cypher, Map<String, ? extends @Nullable Object> parameters, Consumer<Row> rows) {
         Objects.requireNonNull(cypher, "cypher");
@@ -86,7 +88,7 @@ public final class SessionTransaction implements AutoCloseable {
         });
     }
 
-    /** Carries the program's exception through the engine, which would take some for its own. */
+    /** Wraps the consumer's exception, which the engine could otherwise mistake for its own. */
     private static final class ConsumerFailure extends RuntimeException {
         private final RuntimeException own;
 
@@ -111,7 +113,8 @@ public final class SessionTransaction implements AutoCloseable {
      * Makes the changes durable and visible, and ends the transaction.
      *
      * @return the commit; empty if no row has changed
-     * @throws HedgerowException TRANSACTION_CONFLICT; ROWS_INVALID; WRONG_STATE after its end
+     * @throws HedgerowException TRANSACTION_CONFLICT; ROWS_INVALID; WRONG_STATE if the transaction
+     *     has ended
      */
     public Optional<CommitTimestamp> commit() {
         return step(() -> {
@@ -155,7 +158,7 @@ public final class SessionTransaction implements AutoCloseable {
         transaction.close();
     }
 
-    /** Rolls back unless it has committed, and releases all locks. */
+    /** Rolls the transaction back unless it has committed, and releases all locks. */
     @Override
     public void close() {
         requireIdle();

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Runs work that must not stop halfway on a thread of its own, which the caller's interrupts do not
- * reach. The caller keeps its interrupt status. Used once.
+ * Runs work that must not stop halfway on a dedicated thread, which the caller's interrupts do not
+ * reach. The caller keeps its interrupt status. An instance runs its work once.
  */
 final class Shield<T> {
     private final Environment environment;
@@ -40,7 +40,7 @@ final class Shield<T> {
         }
     }
 
-    /** Whether the work has ended within this time. */
+    /** Waits for the work, and returns whether it has ended within this time. */
     boolean await(Duration max) {
         Clock clock = environment.clock();
         Deadline deadline = clock.deadline(max);

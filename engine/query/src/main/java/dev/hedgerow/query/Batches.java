@@ -17,8 +17,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query with {@code CALL { … } IN TRANSACTIONS}: an {@link Update} for each batch, and one for
- * the clauses after the last. It holds a query slot only while one of its parts runs.
+ * Runs a query with {@code CALL { … } IN TRANSACTIONS} as one {@link Update} for each batch, and
+ * one for the clauses after the last batch. The query holds a slot only while one of its parts
+ * runs.
  */
 final class Batches implements PreparedQuery.Transactions {
     private final QueryExecutor executor;
@@ -29,7 +30,7 @@ final class Batches implements PreparedQuery.Transactions {
     private Optional<Committed> committed = Optional.empty();
 
     /**
-     * @param workspace for the clauses after the last batch; the batches get its isolation
+     * @param workspace runs the clauses after the last batch; the batches inherit its isolation
      */
     Batches(QueryExecutor executor, Call call, Workspace workspace, WriteAccess access) {
         this.executor = executor;
@@ -46,7 +47,7 @@ final class Batches implements PreparedQuery.Transactions {
                         });
     }
 
-    /** The result has the last commit, with the counts of all. */
+    /** Runs all parts. The result has the last commit, and the summed counts of all commits. */
     Update.Result run() {
         try {
             return runAll();
@@ -54,7 +55,7 @@ final class Batches implements PreparedQuery.Transactions {
             if (e.failure() != Failure.MOVED || committed.isEmpty()) {
                 throw e;
             }
-            // MOVED would make a router or a driver repeat the committed batches
+            // MOVED would make a router or a driver repeat the committed batches.
             throw HedgerowException.causedBy(
                     e,
                     Failure.WRONG_STATE,
@@ -202,7 +203,8 @@ final class Batches implements PreparedQuery.Transactions {
     }
 
     /**
-     * The plans of a typed graph rely on its schema, and rows of earlier parts can be erased ones.
+     * Fails after a schema change, on which the plans of a typed graph depend, and after an
+     * erasure, which may have removed the rows of earlier parts.
      */
     private void requireSchema(GraphVersion version) {
         if (version.epoch() != plan.version().epoch()) {
@@ -218,7 +220,7 @@ final class Batches implements PreparedQuery.Transactions {
         }
     }
 
-    /** The token's memory limits the rows that pass between the parts. */
+    /** Returns no limit of rows or bytes: the token's memory bounds the rows between the parts. */
     private QueryRequest.Limits unlimited() {
         return new QueryRequest.Limits(
                 call.request().limits().timeout(), Integer.MAX_VALUE, Long.MAX_VALUE);

@@ -11,13 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one query on two versions of a graph. Rows of the first result belong to the first
- * version, and those of the second result to the second one.
+ * version, and rows of the second result to the second version.
  *
  * @param fromRows the number of rows of the first result
  * @param toRows the number of rows of the second result
- * @param truncated whether a list does not have all rows, or a result has more rows than can be
- *     compared
- * @param milliseconds for both executions and the comparison
+ * @param truncated whether a list omits rows, or a result has more rows than can be compared
+ * @param milliseconds the time for both executions and the comparison
  */
 public record Comparison(
         List<String> columns,
@@ -27,13 +26,12 @@ public record Comparison(
         boolean truncated,
         double milliseconds) {
     /**
-     * Two versions of a graph, on which the same queries run. Both stay as they are, whatever is
-     * committed meanwhile.
+     * Two immutable versions of a graph, on which the same queries run.
      *
-     * @param merge if the second one is the result of a merge that is not made
+     * @param merge present if the second version is the result of a previewed merge
      */
     public record Versions(GraphVersion from, GraphVersion to, Optional<MergePreview> merge) {
-        /** The newest commit of the first version. */
+        /** The older of the two erasure epochs. */
         public long epoch() {
             return Math.min(from.epoch(), to.epoch());
         }
@@ -49,12 +47,12 @@ public record Comparison(
     }
 
     /**
-     * The rows that differ. The order of rows does not count.
+     * The rows that differ, regardless of their order.
      *
-     * @param counts of all of them
+     * @param counts the numbers of all differing rows, also of those that are not listed
      * @param added the first rows that only the second result has
      * @param removed the first rows that only the first result has
-     * @param changed the first rows that have the same key in both results, and other values
+     * @param changed the first rows that have the same key in both results, but different values
      */
     public record Difference(
             Counts counts,
@@ -65,11 +63,11 @@ public record Comparison(
     /** The numbers of rows that differ. */
     public record Counts(long added, long removed, long changed) {}
 
-    /** A row of both results with different values. */
+    /** A row that both results have, with different values. */
     public record ChangedRow(List<@Nullable Object> from, List<@Nullable Object> to) {}
 
     /**
-     * @param limit the most listed rows of each kind of difference
+     * @param limit the maximum number of listed rows of each kind of difference
      */
     static Comparison of(
             List<String> columns,

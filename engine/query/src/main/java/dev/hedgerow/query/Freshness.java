@@ -8,12 +8,11 @@ import java.time.Duration;
  *
  * @param head the newest commit
  * @param visible the commit that readers see
- * @param behind commits between both, at most {@link #BEHIND_MAX}
- * @param lag the age of the oldest commit that readers do not see
+ * @param behind the number of commits that readers do not see, at most {@link #BEHIND_MAX}
+ * @param lag the age of the oldest of these counted commits
  */
 public record Freshness(
         State state, CommitTimestamp head, CommitTimestamp visible, int behind, Duration lag) {
-    /** Commits that are counted. */
     public static final int BEHIND_MAX = 1_000;
 
     /** How readers relate to the newest commit. */

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A transaction on one branch, commit or time. Its statements see its own changes, which become one
- * commit. One thread uses it. After a failure or a commit, it can only be closed.
+ * commit. After a failure or a commit, the transaction can only be closed. Not thread-safe.
  *
- * <p>At read committed, each statement sees the commits before it, and until the first write that
- * is what readers of the branch see: its release, if it has one. A statement that writes waits for
- * the locks of other transactions, and runs again if they changed what it writes. A serializable
- * transaction reads the head as it was at its first statement, and fails if a commit has changed
- * what it read before it commits changes.
+ * <p>At read committed, each statement sees all earlier commits. Until the first write, a branch
+ * with a release is read at that release. A statement that writes waits for the locks of other
+ * transactions, and runs again if they changed what it writes. A serializable transaction reads the
+ * head as it was at its first statement, and fails if a commit has changed what it read before it
+ * commits changes.
  *
  * <p>The package {@code transaction} has the protocol.
  */
@@ -49,10 +49,10 @@ public final class GraphTransaction implements AutoCloseable {
 
     /** How many statements a transaction has. */
     public enum Kind {
-        /** One, which commits itself. */
+        /** The transaction has one statement, which commits itself. */
         AUTO_COMMIT,
         EXPLICIT,
-        /** Any number, and the caller refuses those that write. */
+        /** The transaction has any number of statements, and the caller rejects writes. */
         READ_ONLY
     }
 
@@ -193,8 +193,8 @@ public final class GraphTransaction implements AutoCloseable {
     }
 
     /**
-     * Begins a statement. One that writes has ended, and has its locks, when this returns. One that
-     * reads runs when its rows are asked for, on the version of this call. A {@linkplain
+     * Begins a statement. A write has ended, and holds its locks, when this method returns. A read
+     * runs when its rows are requested, on the version of this call. A {@linkplain
      * QueryStream#command command} is left to the caller.
      *
      * @throws HedgerowException those of {@link #answer}; LOCKED after a minute's wait for a lock
@@ -214,7 +214,7 @@ public final class GraphTransaction implements AutoCloseable {
             return executor.stream(call, plan);
         }
         if (options.kind() != Kind.AUTO_COMMIT && query.commitsApart() && workspace == null) {
-            // the transaction has no locks for which the batches could wait
+            // The transaction holds no locks for which the batches could wait.
             try (Workspace apart = executor.workspace(graph, Update.branch(call), false, job)) {
                 return QueryStream.of(query, update(call, query, apart, access, true), () -> {});
             }
@@ -247,8 +247,8 @@ public final class GraphTransaction implements AutoCloseable {
     }
 
     /**
-     * Shows later statements an uncommitted schema of an open graph. The caller commits it, and
-     * refuses statements that write.
+     * Shows later statements an uncommitted schema of an open graph. The caller commits that
+     * schema, and rejects statements that write.
      */
     public void useSchema(Schema schema) {
         pending = schema;
@@ -319,12 +319,12 @@ public final class GraphTransaction implements AutoCloseable {
         }
     }
 
-    /** The commit of the transaction; empty before it, and if nothing has changed. */
+    /** The commit of the transaction; empty before the commit, and if nothing has changed. */
     public Optional<CommitTimestamp> committed() {
         return committed;
     }
 
-    /** Drops the changes that are not committed, and returns all locks. */
+    /** Discards the uncommitted changes, and releases all locks. */
     @Override
     public void close() {
         entry.ifPresent(RunningQueries.Entry::end);

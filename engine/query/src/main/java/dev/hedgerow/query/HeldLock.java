@@ -10,10 +10,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A claim that a thread renews until it is closed. Closing releases the lock.
+ * A claim that a thread renews until {@link #close} releases the lock.
  *
- * <p>A renewal that the store cannot execute is repeated while the lease lasts. After a refused
- * renewal the claim is lost.
+ * <p>If the store cannot execute a renewal, the thread tries again after a third of the lease. If a
+ * renewal is rejected, the claim is lost.
  */
 public final class HeldLock implements AutoCloseable {
     private final MaterializationLocks locks;
@@ -40,7 +40,7 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * For long work, now and then: stops it when it has become useless.
+     * Long work calls this periodically, to stop early once it has lost the lock.
      *
      * @throws HedgerowException STALE_EPOCH when the claim is lost
      */
@@ -70,14 +70,14 @@ public final class HeldLock implements AutoCloseable {
         }
     }
 
-    /** Waits for the next renewal; false when there is to be none. */
+    /** Waits until the next renewal is due. Returns false if the lock was closed. */
     private boolean rested() {
         mutex.lock();
         try {
             while (!closed && !next.passed(clock)) {
                 clock.await(mutex, changed, next.left(clock));
             }
-            // counted from before the renewal, as the lease may be
+            // The interval starts before the renewal, because the new lease may start that early.
             next = clock.deadline(lease.dividedBy(3));
             return !closed;
         } finally {

@@ -19,14 +19,13 @@ import java.util.Optional;
 
 /**
  * The materialization lock of each graph. Its holder alone promotes releases. A claim has a fencing
- * token that is one more than the last one. Transactions {@linkplain #check check} it, so that a
- * holder whose lease has ended changes nothing.
+ * token that exceeds that of the previous claim. Transactions {@linkplain #check check} the claim,
+ * so that a holder whose lease has ended changes nothing.
  */
 public final class MaterializationLocks {
     /** How long a claim lasts without renewal. */
     public static final Duration LEASE = Duration.ofSeconds(30);
 
-    /** The longest lease that may be asked for. */
     public static final Duration LEASE_MAX = Duration.ofHours(1);
 
     private final Store store;
@@ -51,7 +50,7 @@ public final class MaterializationLocks {
         return store.transact(tx -> acquire(tx, graph, holder, lease, false));
     }
 
-    /** {@link #acquire} for an operation. It fences the claim of its own earlier attempt. */
+    /** Takes the lock for an operation, and fences the claim of its earlier attempt. */
     public LockClaim acquire(GraphId graph, OperationId holder, Duration lease) {
         return store.transact(tx -> acquire(tx, graph, holder.value(), lease, true));
     }
@@ -72,7 +71,7 @@ public final class MaterializationLocks {
     }
 
     /**
-     * The claim that a token proves.
+     * Returns the claim that a token proves.
      *
      * @throws HedgerowException STALE_EPOCH when the claim is not in force
      */
@@ -86,7 +85,7 @@ public final class MaterializationLocks {
         });
     }
 
-    /** Takes the lock from its holder, whatever its lease. */
+    /** Takes the lock away from its holder, even if the lease has not expired. */
     public void breakLock(GraphId graph) {
         store.transact(tx -> {
             tx.put(QueryKeys.lock(graph), Tuple.record(List.of(row(tx, graph).fence())));
@@ -97,7 +96,7 @@ public final class MaterializationLocks {
     /**
      * Lets the transaction commit only while the claim is in force.
      *
-     * @throws HedgerowException STALE_EPOCH when it is not
+     * @throws HedgerowException STALE_EPOCH if the claim was superseded or released, or has expired
      */
     public void check(Reader reader, LockClaim claim) {
         Row row = row(reader, claim.graph());
@@ -117,7 +116,7 @@ public final class MaterializationLocks {
         }
     }
 
-    /** Prolongs a claim from now on; refused like {@link #check} once its lease has run out. */
+    /** Extends the lease from now on. An expired claim is rejected, as in {@link #check}. */
     public void renew(LockClaim claim, Duration lease) {
         checkWords(claim.holder(), lease);
         store.transact(tx -> {
@@ -128,7 +127,7 @@ public final class MaterializationLocks {
         });
     }
 
-    /** Gives the lock back; harmless when the claim is not in force. */
+    /** Releases the lock, unless a later claim has superseded this claim. */
     public void release(LockClaim claim) {
         store.transact(tx -> {
             Row row = row(tx, claim.graph());
@@ -139,14 +138,14 @@ public final class MaterializationLocks {
         });
     }
 
-    /** Who holds the lock now. */
+    /** Returns the current holder of the lock. */
     public Optional<LockView> inspect(GraphId graph) {
         return store.transact(tx -> held(graph, row(tx, graph)));
     }
 
     /**
-     * Holds a claim until the result is closed: a thread renews it. A process that dies renews
-     * nothing, and loses it.
+     * Renews a claim in the background until the result is closed. The lease of a process that dies
+     * expires.
      */
     public HeldLock hold(LockClaim claim, Duration lease) {
         return new HeldLock(this, environment, claim, lease);

@@ -16,9 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps plans of recent queries. A plan belongs to a version of a schema, and to the size of each
- * type within a factor of four, and to the parameters that are null or empty, because these decide
- * about its steps.
+ * Caches the plans of recent queries. The key includes everything that decides about a plan: the
+ * schema version, each type's cardinality within a factor of four, and which parameters are null or
+ * empty.
  */
 final class PlanCache {
     private static final int PLANS_MAX = 1_000;
@@ -26,7 +26,7 @@ final class PlanCache {
 
     private final Cypher cypher;
 
-    // maintenance runs on the calling thread, which keeps simulations deterministic
+    // Maintenance runs on the calling thread, which keeps simulations deterministic.
     private final Cache<Key, PreparedQuery> plans =
             Caffeine.newBuilder().maximumSize(PLANS_MAX).executor(Runnable::run).build();
 

@@ -50,10 +50,10 @@ import java.util.function.Supplier;
  * acknowledged commit unless a release is pinned.
  */
 public final class Queries {
-    /** The operation that reads a graph into memory. */
+    /** The kind of the operation that reads a graph into memory. */
     public static final String WARM = Warm.KIND;
 
-    /** The operation that computes vectors, and the kind of its target with the graph's id. */
+    /** The kind of the operation that computes vectors; {@link #VECTORS} is that of its target. */
     public static final String EMBED = EmbedOperation.KIND;
 
     public static final String VECTORS = EmbedOperation.TARGET;
@@ -74,15 +74,13 @@ public final class Queries {
     private final Clock clock;
 
     /**
-     * What queries may use together.
+     * The resources that all queries share.
      *
-     * @param bytes memory for graphs
-     * @param files folder for graphs and queries that need more memory; without it, they are
-     *     refused
-     * @param workingBytes memory for the rows that all queries and imports keep; a token can use
-     *     half
-     * @param parallel queries that run at the same time
-     * @param slow queries that take longer are logged
+     * @param bytes the memory for graphs
+     * @param files the directory for graphs and queries that exceed memory; without it, they fail
+     * @param workingBytes the memory for the rows of all queries and imports; a token can use half
+     * @param parallel the number of queries that run at the same time
+     * @param slow the duration from which a query is logged
      * @param csv what {@code LOAD CSV} may read
      * @param models compute vectors for {@code @embed} and {@code hedgerow.embed}
      */
@@ -169,13 +167,13 @@ public final class Queries {
         return models.require(model).embed(List.of(text), Model.Purpose.QUERY, account).getFirst();
     }
 
-    /** Whether the node has the embedding model with a name, or without one any model. */
+    /** Whether the node has the named embedding model, or any model if the name is empty. */
     public boolean hasModel(Optional<String> name) {
         return models.find(name).isPresent();
     }
 
     /**
-     * Waits until what readers of an address see now has its computed vectors.
+     * Waits until the state that readers of an address now see has all its computed vectors.
      *
      * @param needsModels whether to fail if the node does not have a model that is needed
      * @return the address of exactly that state
@@ -198,7 +196,7 @@ public final class Queries {
         return releases;
     }
 
-    /** Waits for a checkpoint that is being written, and writes no more. */
+    /** Waits for a checkpoint that is being written, and prevents further checkpoints. */
     public void endCheckpoints() {
         versions.endCheckpoints();
     }
@@ -212,7 +210,7 @@ public final class Queries {
         return locks;
     }
 
-    /** The operations of this module; the runner needs them. */
+    /** The operation types of this module, which the runner must register. */
     public List<OperationType<?>> operationTypes() {
         return List.of(warm, embeddings.operationType());
     }
@@ -256,11 +254,12 @@ public final class Queries {
     }
 
     /**
-     * Commits other changes than those of a query, with the same retries and turns after conflicts.
+     * Commits changes that no query has computed, with the retries and the conflict queue of
+     * queries.
      *
-     * @param attempts computes the changes from the newest commit, once or more often
+     * @param attempts computes the changes from the newest commit, once for each attempt
      * @throws HedgerowException TRANSACTION_CONFLICT after the last attempt; OVERLOADED or
-     *     DEADLINE_EXCEEDED while it waits for a turn
+     *     DEADLINE_EXCEEDED while the write is queued
      */
     public <T> T write(
             Graph graph, String branch, Duration timeout, Supplier<WriteAttempt<T>> attempts) {
@@ -270,7 +269,7 @@ public final class Queries {
                 .run(new WriteTurns.Branch(graph.id(), branch), limit, _ -> attempts.get());
     }
 
-    /** The number of writes that have conflicted repeatedly, and have a turn or wait for one. */
+    /** The number of writes in the conflict queues, which they enter after repeated conflicts. */
     public int queuedWrites() {
         return executor.transactions().retries().queued();
     }
@@ -281,10 +280,10 @@ public final class Queries {
     }
 
     /**
-     * The transactions that can write.
+     * Statistics of the transactions that can write.
      *
-     * @param waiting statements, for a lock
-     * @param deadlocks transactions that failed in one, since the start of the process
+     * @param waiting the number of statements that wait for a lock
+     * @param deadlocks the number of deadlock victims since the start of the process
      */
     public record Transactions(int open, int locks, int waiting, long deadlocks) {}
 
@@ -298,7 +297,7 @@ public final class Queries {
     }
 
     /**
-     * Two views for comparisons. A branch is read at its newest commit, also with a release.
+     * Returns two versions to compare. A branch is read at its head, even if it has a release.
      *
      * @throws HedgerowException those of {@link GraphVersions#get}
      */
@@ -308,9 +307,9 @@ public final class Queries {
     }
 
     /**
-     * A view and the result of a merge that is not made. Both branches of the merge are read once.
+     * Returns a version and the result of a previewed merge. Each branch of the merge is read once.
      *
-     * @param from the target branch as the merge reads it when empty
+     * @param from if empty, the target branch as the merge reads it
      * @throws HedgerowException those of {@link GraphVersions#merged}
      */
     public Comparison.Versions versions(
@@ -345,10 +344,10 @@ public final class Queries {
     }
 
     /**
-     * Why a query that works with one schema does not with another; empty if it does, or was
-     * invalid before. It needs no graph in memory.
+     * Explains why a query that is valid under one schema is invalid under another. The result is
+     * empty if the query stays valid, or was invalid before. No graph is read into memory.
      *
-     * @param account of a caller that was {@linkplain #admit admitted}
+     * @param account the account of a caller that was {@linkplain #admit admitted}
      */
     public Optional<String> breakage(
             QueryRequest request, Schema before, Schema after, ResourceAccount account) {
@@ -366,7 +365,7 @@ public final class Queries {
                 after);
     }
 
-    /** Whether a query has rows on the second version. It ends at the first one. */
+    /** Whether a query has rows on the second version. The query stops early once it has a row. */
     public boolean hasRows(Graph graph, Comparison.Versions versions, QueryRequest request) {
         return executor.hasRows(graph, versions.to(), request);
     }
@@ -375,15 +374,15 @@ public final class Queries {
      * Runs other long work, such as an import, with the CPU slots and the working memory of
      * queries.
      *
-     * @param owner the token that it counts against
-     * @throws HedgerowException DEADLINE_EXCEEDED if it still needs a slot after the timeout;
+     * @param owner the token that the work is charged to
+     * @throws HedgerowException DEADLINE_EXCEEDED if the work still needs a slot after the timeout;
      *     OVERLOADED
      */
     public <T> T admit(String owner, Duration timeout, Function<ResourceAccount, T> work) {
         return scheduler.run(owner, "", clock.deadline(timeout), work);
     }
 
-    /** Like {@link #admit} for work that takes no CPU slot, because it mostly waits for I/O. */
+    /** Runs work like {@link #admit}, but without a CPU slot, because it mostly waits for I/O. */
     public <T> T withMemory(String owner, Function<ResourceAccount, T> work) {
         return scheduler.runWithoutSlot(new WorkScheduler.Job(owner), work);
     }
@@ -392,7 +391,7 @@ public final class Queries {
         return scheduler.load();
     }
 
-    /** How many helpers long queries have started on idle CPUs. */
+    /** The number of helper threads that long queries have started on idle CPUs. */
     public long helpers() {
         return scheduler.helpers();
     }
@@ -441,17 +440,17 @@ public final class Queries {
                 lag.isNegative() ? Duration.ZERO : lag);
     }
 
-    /** Bytes of all graphs in memory, about. */
+    /** The approximate size of all graphs in memory. */
     public long bytes() {
         return versions.bytes();
     }
 
-    /** How many versions are cached, and how they came about. */
+    /** How many versions are cached, and how many were scanned or derived. */
     public VersionStatistics versionStatistics() {
         return versions.statistics();
     }
 
-    /** Forgets a deleted branch. */
+    /** Removes the release and the cached versions of a deleted branch. */
     public void drop(GraphId graph, String branch) {
         releases.drop(graph, branch);
         versions.drop(graph, branch);
@@ -462,13 +461,13 @@ public final class Queries {
         versions.drop(graph);
     }
 
-    /** Forgets a graph that was deleted permanently. */
+    /** Removes the releases, versions and files of a permanently deleted graph. */
     public void drop(GraphId graph) {
         releases.drop(graph);
         versions.drop(graph);
     }
 
-    /** What the entities of an open graph look like to readers of an address. */
+    /** Infers the schema of an open graph from the entities that readers of an address see. */
     public ObservedSchema observe(Graph graph, ViewAddress at, String owner, Duration timeout) {
         GraphVersion version =
                 releases.read(
@@ -478,7 +477,7 @@ public final class Queries {
         return admit(owner, timeout, account -> ObservedSchema.of(version.data(), account));
     }
 
-    /** Limits the working memory of each token to so many bytes, while they are more than 0. */
+    /** Caps the working memory of each token at the supplied bytes, unless they are 0. */
     public void limitMemory(LongSupplier bytes) {
         scheduler.cap(bytes);
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     describes them
  * @param truncated whether a limit of rows or bytes cut the result
  * @param committed the commit of a query that changes the graph
- * @param milliseconds from the begin of the execution to the last row
- * @param command that the caller has to execute. Nothing has run or was authorized.
+ * @param milliseconds from the start of the execution to the last row
+ * @param command a command for the caller to authorize and execute; nothing has run yet
  * @param warnings about names that an open graph does not have
  */
 public record QueryAnswer(
@@ -33,7 +33,7 @@ public record QueryAnswer(
         Optional<SchemaRule.Command> command,
         List<Notification> warnings) {
 
-    // not compact: javac drops the parameters' nullness from a compact constructor
+    // This constructor is not compact, because javac would drop the nullness of the parameters.
     public QueryAnswer(
             GraphVersion version,
             List<String> columns,
@@ -87,7 +87,7 @@ public record QueryAnswer(
         return committed.map(WriteOutcome.Committed::commit).orElseGet(version::commit);
     }
 
-    /** The same answer, truncated before its first row. */
+    /** Returns this answer without rows, marked as truncated. */
     public QueryAnswer withoutRows() {
         return new QueryAnswer(
                 version, columns, List.of(), true, committed, milliseconds, command, warnings);

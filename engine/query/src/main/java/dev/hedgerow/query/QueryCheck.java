@@ -5,10 +5,10 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.util.List;
 
 /**
- * What a query would return and need, found without running it.
+ * What a query would return and need, determined without running it.
  *
  * @param columns empty if there are problems
- * @param parameters their names, in the order of the text
+ * @param parameters the names of the parameters, in the order of the text
  * @param update whether the query changes the graph
  */
 public record QueryCheck(
@@ -24,7 +24,8 @@ public record QueryCheck(
      */
     public record Problem(int start, int end, String message) {
         /**
-         * @throws HedgerowException the failure itself, if the text is not its cause
+         * @throws HedgerowException the given failure, unless it is an error at a position of the
+         *     text
          */
         static Problem of(HedgerowException failure, String text) {
             if (failure.failure() != Failure.CYPHER_INVALID
@@ -33,12 +34,12 @@ public record QueryCheck(
                 throw failure;
             }
             int place = offset(text, line, column);
-            // the place of a property is the dot before its name
+            // The position of a property is the dot before its name.
             int start = text.startsWith(".", place) ? place + 1 : place;
             return new Problem(start, end(text, start), failure.violations().getFirst().problem());
         }
 
-        /** The offset of a place that counts lines and code points from 1. */
+        /** Converts a line and a column in code points, both counted from 1, to an offset. */
         private static int offset(String text, int line, int column) {
             int start = 0;
             for (int i = 1; i < line; i++) {
@@ -49,7 +50,7 @@ public record QueryCheck(
             return Math.min(last, text.offsetByCodePoints(start, points));
         }
 
-        /** The end of the word at the offset, or of the one character. */
+        /** Returns the end of the word at the offset, or of the single character there. */
         private static int end(String text, int start) {
             int end = start;
             while (end < text.length() && Character.isJavaIdentifierPart(text.charAt(end))) {

@@ -75,10 +75,10 @@ final class QueryExecutor {
         this.environment = environment;
     }
 
-    /** A query with the version that it was planned for. */
+    /** A query with the version for which it was planned. */
     record Plan(GraphVersion version, PreparedQuery query) {}
 
-    /** Runs work when the call gets a slot. The work gets the call with its account. */
+    /** Runs work once the call gets a CPU slot, and passes it the call with its account. */
     <T> T admitted(Call call, Function<Call, T> work) {
         return scheduler.run(
                 call.control().job(),
@@ -187,7 +187,7 @@ final class QueryExecutor {
         return new Plan(version, prepare(call, version, each -> prepare(call, each)));
     }
 
-    /** Texts that are still being written are checked, so no plan is kept. */
+    /** Bypasses the plan cache, because an editor checks texts while they are being typed. */
     QueryCheck check(Graph graph, ViewAddress at, String text, String owner) {
         var limits = QueryRequest.Limits.INTERACTIVE.withTimeout(CHECK_MAX);
         var request = new QueryRequest(text, Map.of(), Optional.empty(), limits).chargedTo(owner);
@@ -234,7 +234,10 @@ final class QueryExecutor {
         return query;
     }
 
-    /** Plans a query for what readers see, and one that writes for the head, where it runs. */
+    /**
+     * Plans a query for the version that readers see. If a release has an older schema, a query
+     * that writes is planned for the head, where it runs.
+     */
     private PreparedQuery prepare(
             Call call, GraphVersion read, Function<GraphVersion, PreparedQuery> planner) {
         try {
@@ -307,7 +310,7 @@ final class QueryExecutor {
         }
     }
 
-    /** The newest commit of a branch, also if a release is pinned, or the version of a view. */
+    /** Reads two versions. A branch is read at its head, even if a release is pinned. */
     Comparison.Versions pair(Graph graph, ViewAddress from, ViewAddress to, Deadline deadline) {
         return new Comparison.Versions(
                 versions.get(graph, from, deadline),
@@ -323,7 +326,7 @@ final class QueryExecutor {
         return new Comparison.Versions(before, merged.result(), Optional.of(merged.preview()));
     }
 
-    /** Runs work with one query that only reads, on versions that stay the same. */
+    /** Runs work as one tracked, read-only query on immutable versions. */
     private <T> T pinned(
             Graph graph, GraphVersion version, QueryRequest request, Function<Call, T> work) {
         var at = new ViewAddress.AtCommit(version.commit());
@@ -331,7 +334,7 @@ final class QueryExecutor {
                 call(graph, at, request), WriteAccess.NONE, (call, _) -> admitted(call, work));
     }
 
-    /** Returns the columns. */
+    /** Runs a read-only query, and returns its columns. */
     private List<String> read(Call call, GraphVersion version, RowSink rows) {
         PreparedQuery query = prepareRead(call, version);
         var _ = execute(call, query, version, version.data(), rows);
@@ -374,7 +377,7 @@ final class QueryExecutor {
                             new ResultRows(request.limits().withMaxRows(1), false, call.account());
                     var _ = read(call, version, rows);
                     call.log().ended(rows.rows().size());
-                    // a row can be too large to be kept
+                    // A row can be too large to be kept, which leaves only the truncation.
                     return !rows.rows().isEmpty() || rows.isTruncated();
                 });
     }

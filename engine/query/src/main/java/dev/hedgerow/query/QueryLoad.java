@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * @param bytes the working memory in use
  * @param spilled the bytes in temporary files
- * @param share the most working memory of one token
- * @param waiting for a CPU slot
- * @param stalled for how long some have waited without any getting a slot
+ * @param share the maximum working memory of one token
+ * @param waiting the number of jobs that wait for a CPU slot
+ * @param stalled how long jobs have waited without any of them getting a slot
  */
 public record QueryLoad(long bytes, long spilled, long share, int waiting, Duration stalled) {}

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts JSON values into the types of queries: all integers are Long, all fractions Double.
  *
- * <p>In the typed form, a value that JSON does not have is an object with one name, which begins
- * with {@code $}. Results of queries can have the same form.
+ * <p>In the typed form, a value of a type that JSON lacks is an object with one member, whose name
+ * begins with {@code $}. Results of queries can have the same form.
  */
 public final class QueryParameters {
-    /** Characters of a typed value; parsing a decimal takes quadratic time. */
+    /** The maximum length of a typed value, because parsing a decimal takes quadratic time. */
     private static final int TEXT_MAX = 1_000;
 
     private final boolean typed;
@@ -129,7 +129,7 @@ public final class QueryParameters {
         }
     }
 
-    /** The SRID, then the coordinates. */
+    /** Parses a point from its SRID, followed by its coordinates. */
     private static PointValue point(List<?> parts) {
         if (parts.size() < 3 || !parts.stream().allMatch(Number.class::isInstance)) {
             throw invalid(
@@ -140,7 +140,7 @@ public final class QueryParameters {
                 numbers.getFirst().intValue(), numbers.subList(1, numbers.size()));
     }
 
-    /** A duration such as {@code P1Y2M3DT4H5.5S}: a period, and a time after the T. */
+    /** Parses an ISO 8601 duration such as {@code P1Y2M3DT4H5.5S}. */
     private static DurationValue duration(String text) {
         int time = text.indexOf('T');
         Period period =

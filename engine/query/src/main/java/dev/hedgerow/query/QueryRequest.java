@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to run a query: text, parameters, view and limits.
+ * A request to run a query: text, parameters and limits.
  *
  * @param minCommit a commit that the result has to contain
  * @param merged a branch; the query then sees the state after a merge of it, which is not stored
- * @param id names the query for {@link RunningQueries#cancel}; chosen here if empty
+ * @param id names the query for {@link RunningQueries#cancel}; generated if empty
  * @param owner the token whose share of memory and CPU it uses; empty for the node itself
  * @param dbms what the query can see and change beyond the rows of its graph
  */
@@ -30,7 +30,7 @@ public record QueryRequest(
         Optional<String> id,
         String owner,
         Dbms dbms) {
-    // not compact: javac drops the parameters' nullness from a compact constructor
+    // This constructor is not compact, because javac would drop the nullness of the parameters.
     public QueryRequest(
             String text,
             Cypher.Language language,
@@ -70,50 +70,48 @@ public record QueryRequest(
                 Dbms.NONE);
     }
 
-    /** The text on one line, with {@code ?} for each number and string, which can be private. */
+    /** The text on one line, with {@code ?} for each number and string, which can be sensitive. */
     public String withoutValues() {
         return QueryText.withoutValues(text);
     }
 
-    /** The same text as a query of another language. */
     public QueryRequest in(Cypher.Language other) {
         return new QueryRequest(
                 text, other, parameters, minCommit, limits, merged, id, owner, dbms);
     }
 
-    /** The same query with an id. */
     public QueryRequest withId(Optional<String> name) {
         return new QueryRequest(
                 text, language, parameters, minCommit, limits, merged, name, owner, dbms);
     }
 
-    /** The same query on the state after a merge of another branch. */
+    /** Returns this request for the state after a previewed merge of another branch. */
     public QueryRequest afterMergeOf(Optional<String> branch) {
         return new QueryRequest(
                 text, language, parameters, minCommit, limits, branch, id, owner, dbms);
     }
 
-    /** The same query at the expense of a token. */
+    /** Returns this request with the token whose share of memory and CPU it uses. */
     public QueryRequest chargedTo(String token) {
         return new QueryRequest(
                 text, language, parameters, minCommit, limits, merged, id, token, dbms);
     }
 
-    /** The same query of a caller. */
+    /** Returns this request with the caller's view of the DBMS. */
     public QueryRequest from(Dbms caller) {
         return new QueryRequest(
                 text, language, parameters, minCommit, limits, merged, id, owner, caller);
     }
 
     /**
-     * What one query may cost.
+     * The limits of one query.
      *
-     * @param timeout from one millisecond to one day; it includes waiting for a turn
-     * @param maxRows after which the result is cut
-     * @param maxBytes about the size of a result in memory, after which it is cut
+     * @param timeout from one millisecond to one day, including the wait for admission
+     * @param maxRows the number of rows after which the result is truncated
+     * @param maxBytes the approximate size in memory after which the result is truncated
      */
     public record Limits(Duration timeout, int maxRows, long maxBytes) {
-        /** For people: 10 seconds, 10,000 rows, 32 MiB. */
+        /** The limits for interactive use. */
         public static final Limits INTERACTIVE =
                 new Limits(Duration.ofSeconds(10), 10_000, 32L << 20);
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A statement that is ready to send its rows. One that only reads sends them while it runs. */
+/** A statement that is ready to send its rows. A read-only statement sends them while it runs. */
 public final class QueryStream {
     private static final int PAGE_ROWS = 1_000;
     private static final long PAGE_BYTES = 256 << 10;
@@ -26,7 +26,7 @@ public final class QueryStream {
     /** Runs the query. */
     interface Execution {
         /**
-         * @param page sends rows; the query gives its slot to others meanwhile
+         * @param page sends rows; the query releases its CPU slot meanwhile
          */
         Summary run(Consumer<Page> page);
     }
@@ -57,10 +57,10 @@ public final class QueryStream {
     /**
      * The end of a result.
      *
-     * @param truncated whether the limit of rows cut it
-     * @param milliseconds from the begin of the execution to the last row, with the time to send
-     * @param plan of {@code EXPLAIN} and {@code PROFILE} in a {@link GraphTransaction}: step,
-     *     details, estimate, and the measured rows and milliseconds
+     * @param truncated whether the row limit truncated the result
+     * @param milliseconds from the start of the execution to the last row, with the time to send
+     * @param plan the plan of {@code EXPLAIN} and {@code PROFILE} in a {@link GraphTransaction}:
+     *     step, details, estimate, and the measured rows and milliseconds
      */
     public record Summary(
             long rows,
@@ -127,17 +127,17 @@ public final class QueryStream {
         return query.type();
     }
 
-    /** Whether it was preceded by {@code PROFILE}. */
+    /** Whether the statement begins with {@code PROFILE}. */
     public boolean isProfiled() {
         return query.isProfiled();
     }
 
-    /** The command that the caller has to execute. Nothing has run or was authorized. */
+    /** The command that the caller has to authorize and execute. Nothing has run yet. */
     public Optional<SchemaRule.Command> command() {
         return answer.flatMap(QueryAnswer::command);
     }
 
-    /** The names that it reads and the graph lacks. */
+    /** Warnings about the names that the statement reads and the graph lacks. */
     public List<Notification> warnings() {
         return query.warnings(version.data().vocabulary());
     }
@@ -154,8 +154,8 @@ public final class QueryStream {
     /**
      * Runs the query.
      *
-     * @param sink gets some rows at a time and can block; at least one call, with no rows for an
-     *     empty result
+     * @param sink gets the rows page by page, and can block; it is called at least once, also for
+     *     an empty result
      * @throws dev.hedgerow.kernel.HedgerowException like {@link Queries#run}
      */
     public Summary run(Consumer<List<List<@Nullable Object>>> sink) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * A pinned release: the state that readers of a branch see.
  *
- * @param actor who promoted it
- * @param previous the release before it, to which a rollback returns
+ * @param actor who promoted the release
+ * @param previous the preceding release, to which a rollback returns
  */
 public record Release(
         String branch, Version version, String actor, Instant since, Optional<Version> previous) {
@@ -17,10 +17,10 @@ public record Release(
     /**
      * A released state.
      *
-     * @param commit the newest commit that it contains
-     * @param view where it is read; the store keeps it readable. Its timestamp can be later than
-     *     the commit
-     * @param reason why it was released although a check fails; empty if none does
+     * @param commit the newest commit that the state contains
+     * @param view the address of the state, which the store keeps readable. Its timestamp can be
+     *     later than the commit.
+     * @param reason why the state was released although a check failed; empty if all checks passed
      */
     public record Version(CommitTimestamp commit, ViewAddress.AtTimestamp view, String reason) {
         public Version because(String text) {

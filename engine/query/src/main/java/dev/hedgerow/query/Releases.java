@@ -32,11 +32,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Pinned releases. Without one, readers of a branch see its newest commit.
+ * Pinned releases. Without a release, readers of a branch see its newest commit.
  *
  * <p>A promotion {@linkplain #prepare reads} the commit into memory and checks it first. Then a
- * transaction with the fencing token of the materialization lock pins it. Running queries finish on
- * their version. The store keeps the commits of a release and of its predecessor readable.
+ * transaction with the fencing token of the materialization lock pins the commit. Running queries
+ * finish on their version. The store keeps the commits of a release and of its predecessor
+ * readable.
  */
 public final class Releases {
     private final Store store;
@@ -51,7 +52,7 @@ public final class Releases {
         this.clock = clock;
     }
 
-    /** The releases of a graph and their protections, for its dump. */
+    /** Describes the rows and protections of releases, which a dump of their graph includes. */
     public static List<Graphs.Attachment> attachments() {
         return List.of(
                 new Graphs.Attachment(
@@ -78,7 +79,7 @@ public final class Releases {
         }
     }
 
-    /** Where readers of an address read: at the release of a branch that has one. */
+    /** Resolves the head of a branch to its release, if it has one. */
     private ViewAddress resolve(Graph graph, ViewAddress at) {
         return at instanceof ViewAddress.Head(String branch)
                 ? find(graph, branch)
@@ -88,8 +89,8 @@ public final class Releases {
     }
 
     /**
-     * Reads what readers of an address see. It reads again if the release was replaced meanwhile,
-     * because the store may no longer keep it.
+     * Reads the state that readers of an address see. The read is retried if the release was
+     * replaced meanwhile, because the store may have collected the old state.
      */
     public <T> T read(Graph graph, ViewAddress at, Function<ViewAddress, T> reader) {
         ViewAddress address = resolve(graph, at);
@@ -112,7 +113,7 @@ public final class Releases {
         return read(graph, at, graph::view);
     }
 
-    /** A release of a deleted branch is not one of a new branch with the same name. */
+    /** Finds the release of a branch, and ignores that of a deleted branch with the same name. */
     public static Optional<Release> find(Reader reader, Graph graph, String branch) {
         return reader.get(QueryKeys.release(graph.id(), branch))
                 .map(entry -> entry.record(fields -> new Stored(fields, branch)))
@@ -176,9 +177,9 @@ public final class Releases {
     /**
      * Reads a commit into memory and checks it, for {@link #promote}.
      *
-     * @param commit the newest one of the branch if empty
+     * @param commit the head of the branch if empty
      * @throws HedgerowException COMMIT_NOT_FOUND when the branch does not have the commit; CORRUPT
-     *     when the commit does not have the counts that the store has for it
+     *     when the number of entities in memory differs from that in the store
      */
     public Release.Version prepare(
             Graph graph, String branch, Optional<CommitTimestamp> commit, Deadline deadline) {
@@ -224,7 +225,7 @@ public final class Releases {
                 new Release(branch, version, actor, Instant.ofEpochMilli(clock.millis()), before));
     }
 
-    /** The commits of a branch include those that it inherited. */
+    /** Fails unless the branch has the commit, which it can have inherited. */
     private static void requireOnBranch(Graph graph, String branch, CommitTimestamp commit) {
         boolean found =
                 graph.log(branch, Optional.of(commit.next()), 1).stream()
@@ -268,8 +269,8 @@ public final class Releases {
         GraphId graph = open.id();
         String name = release.branch();
         tx.put(QueryKeys.release(graph, name), Stored.row(open.branch(name), release));
-        // a timestamp beyond the retention must have its new name before it loses the old one, and
-        // a rollback swaps both
+        // A timestamp beyond the retention must get its new protection before it loses the old one.
+        // A rollback swaps two protections, so it needs a third name meanwhile.
         Key moving = QueryKeys.kept(graph, name, "moving");
         CommitTimestamp released = release.version().view().timestamp();
         tx.protect(moving, open.keys(), released);
@@ -287,9 +288,10 @@ public final class Releases {
     }
 
     /**
-     * Returns readers to the release before the present one, which becomes its predecessor.
+     * Swaps the current release with its predecessor.
      *
-     * @throws HedgerowException WRONG_STATE when there is none; STALE_EPOCH when the lock was lost
+     * @throws HedgerowException WRONG_STATE when there is no predecessor; STALE_EPOCH when the lock
+     *     was lost
      */
     public Release rollback(
             Transaction tx, Graph graph, String branch, LockClaim claim, String actor) {
@@ -313,7 +315,7 @@ public final class Releases {
                         Optional.of(present.version())));
     }
 
-    /** Lets readers follow the newest commit again; without effect when they do. */
+    /** Removes the release of a branch, if it has one, so that readers see the head again. */
     public void follow(Transaction tx, GraphId graph, String branch, LockClaim claim) {
         locks.check(tx, claim);
         remove(tx, graph, branch);
@@ -349,8 +351,8 @@ public final class Releases {
     }
 
     /**
-     * The rows of a graph with free text, and its positions: reasons of releases, and the holder of
-     * the lock.
+     * Returns the rows of a graph that hold free text, with the positions of that text in their
+     * tuples: the reasons of releases, and the holder of the lock.
      */
     public static Map<KeyRange, List<Integer>> texts(GraphId graph) {
         var texts = new LinkedHashMap<KeyRange, List<Integer>>();
@@ -359,7 +361,7 @@ public final class Releases {
         return texts;
     }
 
-    /** The releases of a graph, the names of their protections, and its lock. */
+    /** The keys of a graph's releases, of the names of their protections, and of its lock. */
     public static List<KeyRange> keys(GraphId graph) {
         return List.of(
                 QueryKeys.releases(graph),

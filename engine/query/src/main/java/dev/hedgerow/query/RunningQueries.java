@@ -44,10 +44,10 @@ public final class RunningQueries {
     /**
      * A transaction that has not ended.
      *
-     * @param cypher the first 1,000 characters of its running statement; empty between two
+     * @param cypher the first 1,000 characters of its running statement; empty between statements
      * @param changes the branch that it changes; empty while it only reads
      * @param owner the token that started it
-     * @param idle the time since its last statement; zero during one
+     * @param idle the time since its last statement; zero while a statement runs
      * @param waitsFor the ids of the holders of the lock that it waits for
      */
     public record RunningQuery(
@@ -62,7 +62,7 @@ public final class RunningQueries {
             Duration idle,
             int locks,
             List<String> waitsFor) {
-        /** As {@code SHOW TRANSACTIONS} has it. */
+        /** Converts this transaction to a row of {@code SHOW TRANSACTIONS}. */
         public Dbms.Transaction on(String database) {
             return new Dbms.Transaction(
                     id,
@@ -76,7 +76,7 @@ public final class RunningQueries {
         }
     }
 
-    /** A transaction from its beginning to its end. */
+    /** The mutable state of an open transaction. */
     final class Entry {
         private final String id;
         private final String tenant;
@@ -125,7 +125,7 @@ public final class RunningQueries {
         }
     }
 
-    /** A statement from its beginning to its end. */
+    /** A running statement. Closing it also ends a transaction of only this statement. */
     final class Statement implements AutoCloseable {
         private final Entry entry;
         private final boolean isAlone;
@@ -135,7 +135,6 @@ public final class RunningQueries {
             this.isAlone = isAlone;
         }
 
-        /** Records that it changes a branch. */
         void changes(String branch) {
             entry.changes = Optional.of(branch);
         }
@@ -180,7 +179,8 @@ public final class RunningQueries {
     }
 
     /**
-     * Lists work that runs statements in a database of its own, so that it can be cancelled too.
+     * Runs work that executes statements in a separate database, and lists it meanwhile, so that it
+     * can be cancelled too.
      */
     public <T> T during(
             String tenant,
@@ -207,7 +207,7 @@ public final class RunningQueries {
         }
     }
 
-    /** Fails like {@link #open}. */
+    /** Registers a statement, and {@linkplain #open opens} a transaction for it if it has none. */
     Statement begin(Call call) {
         QueryRequest request = call.request();
         Entry entry =
@@ -239,12 +239,12 @@ public final class RunningQueries {
     }
 
     /**
-     * Cancels a transaction of {@link #list}, which then fails with CANCELLED. Changes that are
-     * being written stay.
+     * Cancels a listed transaction, which then fails with CANCELLED. A commit that is already in
+     * progress still completes.
      */
     public void cancel(RunningQuery query) {
         Entry entry = entries.get(query.id());
-        // a client can choose an id again
+        // The id may belong to another client by now, because clients can choose ids.
         if (entry != null && entry.job.owner().equals(query.owner())) {
             entry.cancellation.request();
         }

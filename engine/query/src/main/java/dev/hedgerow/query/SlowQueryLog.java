@@ -26,17 +26,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Statistics of the queries that this node has run since its start, by their text without values.
- * It also writes the query log, and the span of each query. Literals and parameters are private,
- * and in neither.
+ * This class also writes the query log and the span of each query. Neither contains literals or
+ * parameters, which can be sensitive.
  *
- * <p>It keeps a limited number of texts: those that took most time together.
+ * <p>The number of texts is limited: a new text evicts the text with the lowest total time.
  */
 public final class SlowQueryLog {
     private static final System.Logger LOG = System.getLogger(SlowQueryLog.class.getName());
     private static final int LOGGED_MAX = 1_000;
     private static final int TEXTS_MAX = 500;
 
-    /** Longer queries are counted by their beginning, without their plan. */
+    /** Longer queries are grouped by this prefix, and have no plan in the statistics. */
     private static final int TEXT_MAX = 4_000;
 
     private final Clock clock;
@@ -56,15 +56,15 @@ public final class SlowQueryLog {
     }
 
     /**
-     * Queries with the same text.
+     * The statistics of the queries with the same text.
      *
      * @param cypher the text without values
      * @param failures how many ended without a result, for example at their deadline
-     * @param median in milliseconds
-     * @param slowest the milliseconds that one of a hundred exceeds
-     * @param total of all, in milliseconds
-     * @param bytesMax the most memory for rows that one kept
-     * @param last when the newest one ended
+     * @param median the median duration in milliseconds
+     * @param slowest the 99th percentile in milliseconds
+     * @param total the sum of all durations in milliseconds
+     * @param bytesMax the highest working memory of any execution
+     * @param last when the latest execution ended
      * @param plan steps with their details, without values; empty for very long queries
      */
     public record SlowQuery(
@@ -86,7 +86,7 @@ public final class SlowQueryLog {
     /** A step of a plan; steps of subqueries are indented. */
     public record PlanStep(String step, String details) {}
 
-    /** What comes first in a list. */
+    /** The measure by which a list is sorted, in descending order. */
     public enum Order {
         TOTAL,
         SLOWEST,
@@ -128,7 +128,7 @@ public final class SlowQueryLog {
             bytes = Math.max(bytes, peak);
         }
 
-        /** The query has a result. Without this call, it counts as failed. */
+        /** Records the number of result rows. Without this call, the query counts as failed. */
         void ended(long number) {
             rows = number;
         }
@@ -143,7 +143,7 @@ public final class SlowQueryLog {
         <T> T measure(Supplier<T> work) {
             Span span = tracer.current().child(Tracer.Kind.INTERNAL, "query");
             return span.around(() -> {
-                // the sink of a stream throws exceptions of its own when its client stops reading
+                // The sink of a stream throws exceptions of its own when its client stops reading.
                 String outcome = "aborted";
                 try {
                     T result = work.get();
@@ -166,11 +166,11 @@ public final class SlowQueryLog {
 
         private void end(String outcome) {
             long nanos = clock.nanos() - begun;
-            // queries that were never planned have errors, and do not count
+            // The statistics omit queries that failed before they had a plan.
             if (plan != null) {
                 add(this, plan, nanos);
             }
-            // the caller executes a command, so its outcome is not known here
+            // The caller executes a command, so its outcome is not known here.
             if (!isCommand && nanos >= threshold.toNanos() && LOG.isLoggable(Level.INFO)) {
                 LOG.log(Level.INFO, "query {0}", fields(outcome, nanos));
             }
@@ -208,7 +208,7 @@ public final class SlowQueryLog {
             return fields;
         }
 
-        /** Empty without a plan: after a stray quote, values look like names. */
+        /** Returns the text only if it was planned: after a stray quote, values look like names. */
         private Optional<String> text() {
             if (plan == null) {
                 return Optional.empty();

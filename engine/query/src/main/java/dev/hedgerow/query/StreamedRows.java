@@ -7,8 +7,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the rows of a result page by page. While a page is sent, other queries use the slot of this
- * one.
+ * Sends the rows of a result page by page. The query releases its CPU slot while it sends a page.
  */
 final class StreamedRows implements RowSink {
     private final ResourceAccount account;
@@ -19,7 +18,7 @@ final class StreamedRows implements RowSink {
     private boolean truncated;
 
     /**
-     * @param max rows, after which the result is cut
+     * @param max the number of rows after which the result is truncated
      */
     StreamedRows(ResourceAccount account, long max, Consumer<QueryStream.Page> sink) {
         this.account = account;
@@ -45,7 +44,7 @@ final class StreamedRows implements RowSink {
     void send() {
         QueryStream.Page full = page;
         page = new QueryStream.Page();
-        // the rows stay until the client has read them
+        // The rows stay in memory until the client has read them.
         account.reserve(full.bytes());
         var _ =
                 account.offCpu(() -> {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A statement that runs on the private version of a transaction, once or more often. */
+/** A statement that runs on the private version of a transaction, and again after a conflict. */
 final class Update {
     private final QueryExecutor executor;
     private final Call call;
@@ -59,9 +59,9 @@ final class Update {
     }
 
     /**
-     * The branch that a statement changes.
+     * Returns the branch that a statement changes.
      *
-     * @throws HedgerowException INVALID_REQUEST if it reads something else
+     * @throws HedgerowException INVALID_REQUEST if the address is no branch, or is a merge preview
      */
     static String branch(Call call) {
         if (!(call.at() instanceof ViewAddress.Head(String branch))) {
@@ -78,7 +78,7 @@ final class Update {
         return branch;
     }
 
-    /** Runs it as one statement of an explicit transaction. */
+    /** Runs the statement in an explicit transaction. */
     Result run() {
         return workspace.run(() -> executor.admitted(call, this::execute), call.waitLimit());
     }
@@ -90,7 +90,7 @@ final class Update {
                 : runAndCommit();
     }
 
-    /** Runs and commits it as a transaction of its own. */
+    /** Runs and commits the statement as a transaction of its own. */
     Result runAndCommit() {
         Workspace.Outcome<Result> outcome =
                 workspace.runAndCommit(
@@ -120,7 +120,7 @@ final class Update {
         return signer.idempotencyKey().isPresent() && call.has(Behavior.CLIENT_KEYS);
     }
 
-    /** Tells a query with its parameters from others, for an idempotency key. */
+    /** Returns the query with its parameters, to which an idempotency key is bound. */
     private String text() {
         var parameters = new TreeMap<String, @Nullable Object>();
         call.request()
@@ -129,7 +129,7 @@ final class Update {
         return call.request().text() + "\n" + parameters;
     }
 
-    /** The text of a blob has only its length. */
+    /** Replaces blobs by their content, because {@code toString} prints only their length. */
     private static @Nullable Object printable(@Nullable Object value) {
         return switch (value) {
             case Blob blob -> Values.toJson(blob, false);

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Background operation that reads a graph into memory and checks it, so that the first query does
- * not wait. Readers see no difference.
+ * A background operation that reads a graph into memory and checks it, so that the first query does
+ * not wait for the scan.
  */
 public final class Warm implements OperationType<Warm.Request> {
     static final String KIND = "warm";
@@ -31,10 +31,10 @@ public final class Warm implements OperationType<Warm.Request> {
         this.clock = clock;
     }
 
-    /** The graph, by its id. */
+    /** A request with the id of the graph. */
     public record Request(String graph) {}
 
-    /** What was read. */
+    /** The commit that was read, and its size. */
     record Result(String commit, long rows, long bytes) {}
 
     static Target target(GraphId graph) {

@@ -6,11 +6,12 @@
  * release, a branch is read at its newest commit. A pinned {@linkplain dev.hedgerow.query.Releases
  * release} keeps readers of a branch at one commit until the next promotion.
  *
- * <p>QueryKeys in the subspace 19: {@code ("release", graph, branch)} → {@code (format, commit,
- * actor, since, previous commit or "")}; {@code ("lock", graph)} → {@code (format, fence)} while
- * the materialization lock is free, else {@code (format, fence, holder, token, since, until)}.
- * Times are milliseconds since 1970. Other keys are from versions that had a database file for each
- * graph; {@link dev.hedgerow.query.Releases} deletes them.
+ * <p>{@code QueryKeys} builds the keys of subspace 19: {@code ("release", graph, branch)} → {@code
+ * (format, creation of the branch, actor, since, version, previous version if any)}, where a
+ * version is {@code commit, branch, timestamp, reason}; {@code ("lock", graph)} → {@code (format,
+ * fence)} while the materialization lock is free, else {@code (format, fence, holder, token, since,
+ * until)}. Times are milliseconds since 1970. {@code ("kept", graph, branch, which)} only names a
+ * protection.
  */
 @NullMarked
 package dev.hedgerow.query;

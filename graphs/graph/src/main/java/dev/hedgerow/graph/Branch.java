@@ -28,7 +28,7 @@ public record Branch(
     public static final String MAIN = "main";
 
     /**
-     * A permanent name for a commit. It can be read wherever a branch can, and keeps its commit
+     * A permanent name for a commit. A tag can be read wherever a branch can, and keeps its commit
      * readable.
      *
      * @param name unique among the tags and branches of the graph
@@ -45,11 +45,10 @@ public record Branch(
     /**
      * The maximum number of branches of a graph, without main, or of its tags.
      *
-     * @param graph of all actors together
-     * @param actor of one actor; a user with all tokens and agents is one
+     * @param graph the limit for all actors together
+     * @param actor the limit for each actor; a user's tokens and agents count as that user
      */
     public record Quota(int graph, int actor) {
-        /** No limit. */
         public static final Quota NONE = new Quota(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
@@ -73,12 +72,12 @@ public record Branch(
         /** Every writer may change the branch. */
         public static final Rules NONE = open(false);
 
-        /** Those of a branch without protection. */
+        /** The rules of an unprotected branch. */
         public static Rules open(boolean isPrivate) {
             return new Rules(false, false, isPrivate, 0, false);
         }
 
-        /** The stricter of each setting, given the rules of a protected branch. */
+        /** Returns the stricter of each setting, given the minimum rules of a protected branch. */
         public Rules atLeast(Rules least) {
             return new Rules(
                     true,
@@ -89,7 +88,7 @@ public record Branch(
         }
     }
 
-    /** Arranges that {@link Graph#fillIndexes} runs on a branch, durably. */
+    /** Durably schedules {@link Graph#fillIndexes} for a branch. */
     public interface Backfills {
         /**
          * Joins the transaction of a merge, revert or new branch that leaves an index incomplete.

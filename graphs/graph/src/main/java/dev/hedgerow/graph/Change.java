@@ -10,12 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One changed node or edge of a commit. */
 public sealed interface Change {
-    /** The kind of the change. */
     Kind kind();
 
     EntityKey key();
 
-    /** The values by number before the change; empty for an insert, and in the feed. */
+    /** The old values by property number; empty for an insert, and in the feed. */
     default Optional<Map<Integer, Object>> oldValues() {
         return switch (this) {
             case OfNode node -> node.before().map(Node::values);
@@ -23,7 +22,7 @@ public sealed interface Change {
         };
     }
 
-    /** The values by number after the change; empty for a deletion. */
+    /** The new values by property number; empty for a deletion. */
     default Optional<Map<Integer, Object>> newValues() {
         return switch (this) {
             case OfNode node -> node.after().map(Node::values);
@@ -38,7 +37,7 @@ public sealed interface Change {
 
     /**
      * The change between two states of a {@link Node} or an {@link Edge}, which can have different
-     * schemas. At least one of them exists, and the later one gives the key.
+     * schemas. At least one state must exist, and the later state gives the key.
      */
     static Change between(@Nullable Object before, @Nullable Object after) {
         Kind kind = before == null ? Kind.INSERTED : after == null ? Kind.DELETED : Kind.UPDATED;
@@ -60,8 +59,8 @@ public sealed interface Change {
     }
 
     /**
-     * The change between two states of an entity, given as values by number. At least one of them
-     * exists.
+     * The change between two states of an entity, given as values by property number. At least one
+     * state must exist.
      */
     static Change of(
             Schema schema,

@@ -35,7 +35,7 @@ public record Commit(
      *
      * @param changes every changed node and edge once, nodes before edges
      * @param complete false for a commit with more than {@link #LISTED_MAX} changes, or with rows
-     *     of more than a fortieth of the heap. It lists none.
+     *     of more than a fortieth of the heap. Such a commit lists no changes.
      */
     public record Changes(Commit commit, List<Change> changes, boolean complete) {
         /** The maximum number of listed changes of a commit. */
@@ -49,9 +49,9 @@ public record Commit(
     /**
      * A commit and the one change that it made to a node.
      *
-     * @param complete false if the store no longer keeps the node before it
-     * @param merged for a merge, the changes on other branches that it contains, newest first.
-     *     Empty if the store no longer keeps them.
+     * @param complete false if the store no longer keeps the node's previous state
+     * @param merged for a merge, the changes on other branches that it contains, newest first. The
+     *     list is empty if the store no longer keeps them.
      */
     public record NodeChange(
             Commit commit, Change.OfNode change, boolean complete, List<NodeChange> merged) {
@@ -61,8 +61,8 @@ public record Commit(
     }
 
     /**
-     * The position of a commit in the tree of branches. It identifies one state of the graph,
-     * through whichever branch or address the state is read.
+     * The position of a commit in the tree of branches. A lineage identifies one state of the
+     * graph, through whichever branch or address the state is read.
      *
      * @param epoch grows when an erasure changes the commits of the graph
      * @param segments the branch on which the commit was made, then its ancestors up to main
@@ -112,7 +112,7 @@ public record Commit(
      * @param rows an upper bound of the nodes and edges that differ
      */
     public record Distance(long commits, long rows) {
-        /** Grows with the time to follow the path. */
+        /** An estimate that is proportional to the time needed to follow the path. */
         public long cost() {
             return commits + rows;
         }
@@ -124,11 +124,11 @@ public record Commit(
      * @param from the newest commit of the first view
      * @param to the newest commit of the second view
      * @param counts the numbers of all different rows by type
-     * @param counted whether the counts are complete; if not, there are more
+     * @param counted whether the counts are complete; if not, they are lower bounds
      * @param changes a page of the changes from the first view to the second, each node and edge
      *     once, with both rows
      * @param truncated whether there are more changes
-     * @param next the position of the next page; empty on the last one
+     * @param next the position of the next page; empty on the last page
      */
     public record Difference(
             CommitTimestamp from,
@@ -147,7 +147,7 @@ public record Commit(
          *
          * @param type the name of a node or edge type; empty for all
          * @param kind empty for all
-         * @param after the position that the page before returned
+         * @param after the position that the previous page returned
          */
         public record Selection(
                 Optional<String> type,
@@ -155,7 +155,7 @@ public record Commit(
                 Optional<String> after,
                 int limit) {
             /**
-             * Where the page before has ended.
+             * Returns the key at which the previous page ended.
              *
              * @throws HedgerowException INVALID_REQUEST for a text that no page has returned
              */
@@ -179,7 +179,10 @@ public record Commit(
                 }
             }
 
-            /** All changes, to be applied: only rows of the system have their state before. */
+            /**
+             * Selects all changes, for applying them: only rows of system types have their old
+             * state.
+             */
             public static final Selection ALL = first(Integer.MAX_VALUE);
 
             /** The first changes of all types and kinds. */

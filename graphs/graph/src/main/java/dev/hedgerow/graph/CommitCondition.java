@@ -7,20 +7,20 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What must hold in the transaction of each commit that a thread makes on a graph. It is a scoped
- * value, so that no path to a commit can leave it out.
+ * A condition that the transaction of each commit checks, while a thread writes to a graph. The
+ * condition is a scoped value, so that no path to a commit can omit it.
  *
- * @param check an exception from it prevents the commit
+ * @param check throws to prevent the commit
  */
 public record CommitCondition(GraphId graph, Consumer<Transaction> check) {
     private static final ScopedValue<CommitCondition> CURRENT = ScopedValue.newInstance();
 
-    /** Runs writes on this thread. */
+    /** Runs writes on this thread under the condition. */
     public <T> T during(Supplier<T> writes) {
         return ScopedValue.where(CURRENT, this).call(writes::get);
     }
 
-    /** For the writer of log entries. */
+    /** Checks the thread's condition, if any. The writer of log entries calls this. */
     public static void require(Transaction tx, Predicate<GraphId> isWritten) {
         if (CURRENT.isBound() && isWritten.test(CURRENT.get().graph)) {
             CURRENT.get().check.accept(tx);

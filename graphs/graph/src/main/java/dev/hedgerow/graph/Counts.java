@@ -9,7 +9,6 @@ import java.util.TreeMap;
  * with a node count as deleted. Rows without a change do not count.
  */
 public record Counts(Map<String, OfType> byType) {
-    /** No change. */
     public static final Counts NONE = new Counts(Map.of());
 
     public Counts {
@@ -20,7 +19,6 @@ public record Counts(Map<String, OfType> byType) {
     public record OfType(long inserted, long updated, long deleted) {
         public static final OfType NONE = new OfType(0, 0, 0);
 
-        /** The counts of all types together. */
         public long total() {
             return inserted + updated + deleted;
         }
@@ -38,12 +36,12 @@ public record Counts(Map<String, OfType> byType) {
         }
     }
 
-    /** The counts of the type, or zero. */
+    /** The counts of the type, which are zero if it has no changes. */
     public OfType of(String type) {
         return byType.getOrDefault(type, OfType.NONE);
     }
 
-    /** The counts of all types together. */
+    /** The number of changed rows of all types. */
     public long total() {
         return byType.values().stream().mapToLong(OfType::total).sum();
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * A request to create a branch.
  *
- * @param from the view at which it starts
+ * @param from the view at which the branch starts
  */
 public record CreateBranch(
         String name,

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Takes graphs out of a catalog, by deletion or by a move, brings them back, and removes their
+ * Removes graphs from the catalog when they are deleted or moved, restores them, and deletes their
  * rows.
  */
 public final class DeletedGraphs {
@@ -36,7 +36,7 @@ public final class DeletedGraphs {
     }
 
     /**
-     * Deletes the graph. Its name is free at once, and its id is never used again. It keeps its
+     * Deletes the graph. Its name is free at once, and its id is never reused. The graph keeps its
      * rows and protections until {@link #abandon}.
      */
     public void delete(Transaction tx, GraphId id) {
@@ -45,7 +45,7 @@ public final class DeletedGraphs {
         tx.delete(GraphKeys.name(entry.tenant(), entry.name()));
         tx.put(Graphs.graphKey(id), Graphs.encode(entry, Optional.of(tx.stamp())));
         date(tx, entry, store.time());
-        // every write reads the row of its branch, so no write can follow the deletion
+        // Every write reads the row of its branch, so no write can follow the deletion.
         move(tx, GraphKeys.branches(id), name -> GraphKeys.hiddenBranch(id, name));
     }
 
@@ -55,7 +55,7 @@ public final class DeletedGraphs {
     }
 
     private void move(Transaction tx, KeyRange branches, Function<String, Key> to) {
-        // a hibernated graph takes no writes anyway
+        // A hibernated graph accepts no writes anyway.
         if (store.transfers().isHidden(branches)) {
             return;
         }
@@ -68,7 +68,7 @@ public final class DeletedGraphs {
     /** A deleted graph that can be undeleted. */
     public record DeletedGraph(CatalogEntry entry, Instant deleted) {}
 
-    /** The deleted graphs of a tenant, or of all, oldest graph first. */
+    /** Lists the deleted graphs of one tenant or of all, ordered by tenant and id. */
     public Stream<DeletedGraph> list(Reader reader, Optional<String> tenant) {
         return StreamSupport.stream(reader.stream(GraphKeys.deleted(tenant)).spliterator(), false)
                 .map(mark -> deleted(reader, mark));
@@ -81,7 +81,7 @@ public final class DeletedGraphs {
         }
     }
 
-    /** Empty unless the graph can be undeleted. */
+    /** Returns the graph if it is deleted and can still be undeleted. */
     public Optional<DeletedGraph> find(Reader reader, CatalogEntry graph) {
         return reader.get(GraphKeys.deleted(graph.tenant(), graph.id()))
                 .map(mark -> deleted(reader, mark));
@@ -118,14 +118,14 @@ public final class DeletedGraphs {
         tx.delete(mark);
     }
 
-    /** Gives a deleted graph up permanently. The caller then calls {@link #removeRows}. */
+    /** Makes a deletion permanent. The caller then calls {@link #removeRows}. */
     public void abandon(Transaction tx, CatalogEntry deleted) {
         unmark(tx, deleted);
         tx.unprotect(GraphKeys.all(deleted.id()));
     }
 
     /**
-     * Gives up a graph that was never in the catalog. The caller then calls {@link #removeRows}.
+     * Abandons a graph that was never in the catalog. The caller then calls {@link #removeRows}.
      */
     public void abandonUnlisted(Transaction tx, CatalogEntry graph) {
         GraphId id = graph.id();
@@ -147,9 +147,9 @@ public final class DeletedGraphs {
     }
 
     /**
-     * Deletes the rows of an abandoned graph. Can be repeated.
+     * Deletes the rows of an abandoned graph. The call is idempotent.
      *
-     * @param unreadable called with the keys of the graph when none of their versions is readable
+     * @param unreadable called with the keys of the graph once none of their versions is readable
      */
     public void removeRows(GraphId id, Consumer<KeyRange> unreadable) {
         KeyRange keys = GraphKeys.all(id);
@@ -182,7 +182,7 @@ public final class DeletedGraphs {
     public record Stored(CatalogEntry entry, boolean isDeleted) {}
 
     /**
-     * The graphs of all tenants that exist or can be undeleted, ordered by id, after the given one.
+     * Lists the graphs of all tenants that exist or can be undeleted, by id, after the given id.
      */
     public Stream<Stored> stored(Reader reader, String after) {
         KeyRange rest =
@@ -217,7 +217,7 @@ public final class DeletedGraphs {
         graphs.takeName(tx, entry, entry.name());
     }
 
-    /** When a graph was last created, renamed, undeleted or received. */
+    /** The time at which a graph's row in the catalog last changed. */
     public Instant changed(GraphId id) {
         return store.transact(tx -> tx.get(Graphs.graphKey(id))).orElseThrow().stamp().instant();
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the key of its source node
  * @param to the key of its target node
  * @param key the key among parallel edges; empty if the type has none
- * @param values by number of the property, without nulls; must not be modified
+ * @param values by property number, without nulls; must not be modified
  * @param version the commit that wrote it
  */
 public record Edge(
@@ -22,7 +22,6 @@ public record Edge(
         List<Object> key,
         Map<Integer, Object> values,
         CommitTimestamp version) {
-    /** The identity of the edge. */
     public EntityKey.EdgeKey entity() {
         return new EntityKey.EdgeKey(type.name(), from, to, key);
     }
@@ -32,12 +31,10 @@ public record Edge(
         return Node.named(type.properties(), values);
     }
 
-    /** The identity of the source node. */
     public EntityKey.NodeKey source() {
         return new EntityKey.NodeKey(type.from().name(), from);
     }
 
-    /** The identity of the target node. */
     public EntityKey.NodeKey target() {
         return new EntityKey.NodeKey(type.to().name(), to);
     }

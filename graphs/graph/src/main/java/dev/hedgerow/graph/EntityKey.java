@@ -8,7 +8,7 @@ public sealed interface EntityKey {
     String type();
 
     /**
-     * A node.
+     * The identity of a node.
      *
      * @param key the values of the type's key, or its generated id
      */
@@ -28,7 +28,7 @@ public sealed interface EntityKey {
     }
 
     /**
-     * An edge.
+     * The identity of an edge.
      *
      * @param key the key among parallel edges: the values of the type's key, a generated id for a
      *     {@code @multi} type, else nothing

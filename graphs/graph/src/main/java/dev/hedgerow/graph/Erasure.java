@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 
 /**
  * Removes a node, or dropped types and properties, from every commit of every branch of a graph,
- * whatever protects it. The caller plans it in a transaction, and then calls {@link #run}, {@link
- * #finish} and {@link Store.Versions#purge}, with no other erasure or schema change of the graph in
- * between. Each call can be repeated after a crash.
+ * regardless of retention and protections. The caller plans the erasure in a transaction, and then
+ * calls {@link #run}, {@link #finish} and {@link Store.Versions#purge}, with no other erasure or
+ * schema change of the graph in between. Each call can be repeated after a crash.
  */
 public final class Erasure {
     private final Eraser eraser;
@@ -52,16 +52,19 @@ public final class Erasure {
         return eraser.plan(tx, branch, steps);
     }
 
-    /** Why such an erasure is refused: other branches have the values, or they were a key. */
+    /**
+     * Lists why such an erasure would be rejected: other branches have the values, or they were a
+     * key.
+     */
     public List<Violation> obstacles(Reader reader, String branch, List<SchemaStep> steps) {
         return eraser.obstacles(reader, branch, steps);
     }
 
     /**
-     * Must succeed once before {@link #run}.
+     * Checks that no branch has the dropped parts. This must succeed once before {@link #run}.
      *
-     * @throws HedgerowException SCHEMA_INVALID if a branch has the dropped parts, for example
-     *     because the schema change has failed
+     * @throws HedgerowException SCHEMA_INVALID if a branch has them, for example because the schema
+     *     change has failed
      */
     public void check(Reader reader) {
         eraser.check(reader);
@@ -85,12 +88,15 @@ public final class Erasure {
     /**
      * Recognizes the erased data outside of the graph.
      *
-     * @param conflicts accepts the ids of merge conflicts that can be about it
+     * @param conflicts accepts the ids of merge conflicts that can concern the erased data
      * @param texts accepts texts that have a key, name or unique value of the node as a word
      */
     public record Mentions(Predicate<String> conflicts, Predicate<String> texts) {}
 
-    /** Valid between {@link #run} and {@link #finish}; afterwards it accepts nothing. */
+    /**
+     * Returns predicates that are valid after {@link #run}, and accept nothing after {@link
+     * #finish}.
+     */
     public Mentions mentions() {
         Optional<Traces> traces = eraser.subject().map(eraser::traces);
         return traces.map(each -> new Mentions(each::isInConflict, each::isNamedIn))
@@ -98,7 +104,7 @@ public final class Erasure {
     }
 
     /**
-     * Records the erasure in the log of main, and forgets what it was about.
+     * Records the erasure in the log of main, and deletes the record of its subject.
      *
      * @param upTo from {@link Store.Versions#settle}, after {@link #run}
      * @return the numbers of removed versions by kind

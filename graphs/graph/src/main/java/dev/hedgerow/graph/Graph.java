@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One graph: writes, branches, merges, history and views. Thread-safe. {@link Graphs} creates it at
- * low cost.
+ * One graph: writes, branches, merges, history and views. Instances are thread-safe and cheap to
+ * create.
  */
 public final class Graph {
     private final GraphContext graphContext;
@@ -67,7 +67,7 @@ public final class Graph {
         return graphContext.id();
     }
 
-    /** The catalog entry when the graph was opened. A later renaming does not change it. */
+    /** The catalog entry as of the opening of the graph. A later rename does not change it. */
     public CatalogEntry entry() {
         return entry;
     }
@@ -88,8 +88,8 @@ public final class Graph {
     }
 
     /**
-     * Plans the migration of a branch to another schema. Changes nothing. A plan without steps
-     * means that the branch has the schema already.
+     * Plans the migration of a branch to another schema, without changing anything. A plan without
+     * steps means that the branch has the schema already.
      *
      * @param rowsMax the number of rows that are searched for obstacles
      * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID for an invalid conversion
@@ -105,7 +105,7 @@ public final class Graph {
      * property that another branch has added in the same way gets the same number, so that the
      * branches can be merged.
      *
-     * @param ifVersion the branch must follow this version
+     * @param ifVersion the schema version that the branch must have
      * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID; PRECONDITION_FAILED; LOCKED
      *     during a large load
      */
@@ -119,26 +119,26 @@ public final class Graph {
     }
 
     /**
-     * Checks and converts the stored rows for a pending version, and commits it. It continues where
-     * an earlier call was interrupted, and does nothing if the version was committed. Writers
-     * continue, except while rows get new keys.
+     * Checks and converts the stored rows for a pending version, and commits that version. The call
+     * resumes where an earlier call was interrupted, and does nothing if the version was committed.
+     * Writers continue, except while rows get new keys.
      *
      * @throws dev.hedgerow.kernel.HedgerowException SCHEMA_INVALID with rows that prevent it;
-     *     WRONG_STATE if it was abandoned
+     *     WRONG_STATE if the version was abandoned
      */
     public void completeSchema(
             String branch, int version, String actor, SchemaMigrationResult.Progress progress) {
         schemas.complete(branch, version, actor, progress);
     }
 
-    /** Gives up a version if it is still pending, so that writers no longer obey it. */
+    /** Abandons a schema version if it is still pending, so that writers no longer obey it. */
     public void abandonSchema(String branch, int version) {
         schemas.abandon(branch, version);
     }
 
     /**
-     * Adds existing rows to incomplete indexes in small transactions. It continues where an earlier
-     * call was interrupted. Readers and writers continue.
+     * Adds existing rows to incomplete indexes in small transactions. The call resumes where an
+     * earlier call was interrupted. Readers and writers continue.
      *
      * @return the number of rows that this call added
      */
@@ -146,19 +146,19 @@ public final class Graph {
         return graphContext.written(branch, indexBackfill.fill(branch, progress::at));
     }
 
-    /** Receives the progress of an index backfill. An exception from it ends the call. */
+    /** Receives the progress of an index backfill, and can throw to end the backfill. */
     @FunctionalInterface
     public interface FillProgress {
-        /** Called after each transaction, with the number of rows added so far. */
+        /** Receives the number of rows added so far, after each transaction. */
         void at(long rows);
     }
 
-    /** Removes the index entries of dropped rules on the branch. Can be repeated. */
+    /** Removes the index entries of dropped rules on the branch. The call is idempotent. */
     public void dropIndexEntries(String branch, List<SchemaMigrationResult.Dropped> dropped) {
         indexBackfill.clear(branch, dropped);
     }
 
-    /** The rules with index entries that a version of the schema has, and another one does not. */
+    /** The rules with index entries that the first schema version has and the second lacks. */
     public List<SchemaMigrationResult.Dropped> droppedRules(int before, int after) {
         return before == after ? List.of() : SchemaMigration.dropped(schema(before), schema(after));
     }
@@ -175,9 +175,8 @@ public final class Graph {
     }
 
     /**
-     * Loads inputs of any size as one commit. A load that does not fit into one transaction can
-     * only insert and upsert rows. While it is checked and written, other writers of the branch get
-     * LOCKED.
+     * Loads inputs of any size as one commit. While a load that does not fit into one transaction
+     * is checked and written, other writers of the branch get LOCKED.
      *
      * @throws dev.hedgerow.kernel.HedgerowException like {@link #write}; LOCKED while another load
      *     is written
@@ -196,7 +195,7 @@ public final class Graph {
         return graphContext.written(write.branch(), loader.commit(write));
     }
 
-    /** The unique values of a new transaction. */
+    /** Creates the record of the unique values that a new transaction takes and releases. */
     public UniqueClaims uniqueClaims() {
         return new UniqueClaims(graphContext);
     }
@@ -213,7 +212,7 @@ public final class Graph {
     }
 
     /**
-     * Previews a load. Writes nothing.
+     * Previews a load, without writing anything.
      *
      * @throws dev.hedgerow.kernel.HedgerowException ROWS_INVALID if the load would be refused
      */
@@ -231,7 +230,7 @@ public final class Graph {
         return createBranch(request, Branch.Quota.NONE);
     }
 
-    /** The same within a quota, beyond which it fails with LIMIT_EXCEEDED. */
+    /** Creates a branch within a quota, beyond which the call fails with LIMIT_EXCEEDED. */
     public Branch createBranch(CreateBranch request, Branch.Quota quota) {
         return branches.create(request, quota);
     }
@@ -241,17 +240,15 @@ public final class Graph {
         return branches.list(after, limit);
     }
 
-    /** The branch with this name; fails with BRANCH_NOT_FOUND. */
+    /** Returns the branch with this name, or fails with BRANCH_NOT_FOUND. */
     public Branch branch(String name) {
         return branches.find(name);
     }
 
-    /** The branch with this name at the reader's timestamp. */
     public Optional<Branch> findBranch(Reader reader, String name) {
         return BranchRecord.find(reader, id(), name).map(BranchRecord::branch);
     }
 
-    /** The branch with this name. */
     public Optional<Branch> findBranch(String name) {
         try (var now = graphContext.store().snapshot()) {
             return findBranch(now, name);
@@ -273,19 +270,19 @@ public final class Graph {
         return branches.anyProtected(reader);
     }
 
-    /** Whether a branch contains commits of a third one that another one does not. */
+    /** Whether {@code in} contains commits of a third branch that {@code of} does not contain. */
     public boolean bringsOtherBranches(String in, String of) {
         return MissingCommits.anyOfOthers(graphContext, in, of);
     }
 
-    /** Whether such an actor has made a commit that a branch contains and another one does not. */
+    /** Whether a matching actor made a commit that {@code in} contains and {@code of} does not. */
     public boolean hasMissingCommitBy(Predicate<String> actor, String in, String of) {
         return MissingCommits.anyBy(graphContext, in, of, actor);
     }
 
     /**
-     * The number of commits in the log of a branch that another one does not contain, at most
-     * {@link MissingCommits#MAX}.
+     * Counts the commits in the log of {@code in} that {@code of} does not contain, up to {@link
+     * MissingCommits#MAX}.
      */
     public int missingCommits(String in, String of) {
         return MissingCommits.count(graphContext, in, of);
@@ -309,7 +306,7 @@ public final class Graph {
     }
 
     /**
-     * {@link #deleteBranch(String)} in the caller's transaction. The caller then calls {@link
+     * Deletes a branch in the caller's transaction. The caller then calls {@link
      * #purgeDeletedBranches}.
      */
     public void deleteBranch(Transaction tx, String name) {
@@ -327,7 +324,7 @@ public final class Graph {
         new Tags(graphContext).create(tx, request, message, quota);
     }
 
-    /** The tag with this name; fails with BRANCH_NOT_FOUND. */
+    /** Returns the tag with this name, or fails with BRANCH_NOT_FOUND. */
     public Branch.Tag tag(String name) {
         return new Tags(graphContext).find(name);
     }
@@ -352,45 +349,44 @@ public final class Graph {
         return previewMerge(MergeRequest.of(from, into, ""), MergePreview.Page.FIRST);
     }
 
-    /** Previews a merge with its resolutions. The heads of the request have no effect. */
+    /** Previews a merge with its resolutions, and ignores the expected heads of the request. */
     public MergePreview previewMerge(MergeRequest request, MergePreview.Page listing) {
         return merger.preview(request, listing, Optional.empty());
     }
 
-    /** The same for an earlier commit of the target branch. */
+    /** Previews a merge into an earlier commit of the target branch. */
     public MergePreview previewMerge(
             MergeRequest request, MergePreview.Page listing, CommitTimestamp into) {
         return merger.preview(request, listing, Optional.of(into));
     }
 
-    /** Empty if the base is merged from several states, or is on a deleted branch. */
+    /** Returns the merge base, unless it is merged from several states or on a deleted branch. */
     public Optional<ViewAddress> mergeBase(String from, String into) {
         return merger.base(from, into);
     }
 
-    /** The same as {@link #merge(MergeRequest, MergeRequest.Progress)} without progress reports. */
     public MergeOutcome merge(MergeRequest request) {
         return merge(request, _ -> {});
     }
 
     /**
-     * Merges the new commits of one branch into another, or reverts or repeats one commit, as one
-     * commit. If the changes do not fit into one transaction, other writers of the target branch
-     * get LOCKED meanwhile.
+     * Merges the new commits of one branch into another, or reverts or cherry-picks one commit, as
+     * one commit. If the changes do not fit into one transaction, other writers of the target
+     * branch get LOCKED meanwhile.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; HISTORY_GONE if the merge
-     *     base is; WRONG_STATE if the schemas cannot be merged; LOCKED while a load or another
-     *     large merge is written; TOKEN_REUSED; TRANSACTION_CONFLICT
+     *     base was collected; WRONG_STATE if the schemas cannot be merged; LOCKED while a load or
+     *     another large merge is written; TOKEN_REUSED; TRANSACTION_CONFLICT
      */
     public MergeOutcome merge(MergeRequest request, MergeRequest.Progress progress) {
         return graphContext.written(request.into(), merger.merge(request, progress));
     }
 
     /**
-     * Reverts a branch to the nodes and edges that it had earlier, as one commit. They get the same
-     * keys and generated ids. The branch keeps its history, and its schema if that has only grown
-     * since; otherwise the earlier schema returns too. If the changes do not fit into one
-     * transaction, other writers of the branch get LOCKED meanwhile.
+     * Reverts a branch to the nodes and edges that it had earlier, as one commit. The entities get
+     * their earlier keys and generated ids. The branch keeps its history, and its schema if that
+     * has only grown since; otherwise the earlier schema returns too. If the changes do not fit
+     * into one transaction, other writers of the branch get LOCKED meanwhile.
      *
      * @throws dev.hedgerow.kernel.HedgerowException BRANCH_NOT_FOUND; COMMIT_NOT_FOUND;
      *     HISTORY_GONE; INVALID_REQUEST for a commit that is not in the history of the branch;
@@ -400,7 +396,7 @@ public final class Graph {
         return graphContext.written(request.branch(), reversion.revertTo(request, progress));
     }
 
-    /** Previews a revert. Writes nothing. */
+    /** Previews a revert, without writing anything. */
     public LoadRequest.Preview previewRevertTo(MergeRequest.RevertTo request) {
         return reversion.preview(request);
     }
@@ -433,17 +429,20 @@ public final class Graph {
         return writer.head(branch);
     }
 
-    /** The same in a transaction, which conflicts with the next commit. */
+    /** Reads the head in a transaction, which then conflicts with the branch's next commit. */
     public CommitTimestamp head(Transaction tx, String branch) {
         return branches.head(tx, branch);
     }
 
-    /** Makes a transaction conflict with other commits of a branch, also after its own. */
+    /** Makes a transaction conflict with other commits of a branch, even if it has written one. */
     public void excludeCommits(Transaction tx, String branch) {
         branches.excludeCommits(tx, branch);
     }
 
-    /** The position of a commit of any branch, also beyond the retention; or COMMIT_NOT_FOUND. */
+    /**
+     * Returns the position of any commit, also beyond the retention, or fails with
+     * COMMIT_NOT_FOUND.
+     */
     public Commit.Lineage lineage(CommitTimestamp commit) {
         return CommitPath.lineage(graphContext, commit);
     }
@@ -454,8 +453,8 @@ public final class Graph {
     }
 
     /**
-     * The commits before the given one that changed a node of a branch, newest first, each with the
-     * node before and after it. One that is not complete is the last one.
+     * Lists the commits before the given commit that changed a node of a branch, newest first, each
+     * with the node's old and new state. An entry that is not complete ends the list.
      */
     public List<Commit.NodeChange> history(
             String branch, EntityKey.NodeKey node, Optional<CommitTimestamp> before, int limit) {
@@ -463,8 +462,9 @@ public final class Graph {
     }
 
     /**
-     * Complete commits after the given one, oldest first, with their changes. A page has at most
-     * {@code limit} commits, and fewer if they have many changes. It is empty if there are no more.
+     * Lists the commits after the given commit, oldest first, with their changes. A page has at
+     * most {@code limit} commits, and fewer if they have many changes. An empty page means that
+     * there are no more commits.
      */
     public List<Commit.Changes> feed(String branch, CommitTimestamp after, int limit) {
         return history.feed(branch, after, limit);
@@ -478,7 +478,7 @@ public final class Graph {
         return differences.between(from, to, selection);
     }
 
-    /** The range that every commit and every change of a branch writes, for a watch. */
+    /** The range to watch for every commit and every change of a branch. */
     public KeyRange changes() {
         return GraphKeys.all(graphContext.id());
     }

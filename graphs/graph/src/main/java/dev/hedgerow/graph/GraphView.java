@@ -39,8 +39,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consistent view of a graph, open until it is closed. Iterables read page by page and can be
- * iterated again, until the view is closed. Not thread-safe.
+ * A consistent snapshot of a graph. Iterables read page by page and can be iterated again, until
+ * the view is closed. Not thread-safe.
  */
 public final class GraphView implements AutoCloseable {
     private final GraphContext context;
@@ -60,7 +60,7 @@ public final class GraphView implements AutoCloseable {
         this.finder = new Finder(branchOverlay, rowMapper);
     }
 
-    /** A view that owns the snapshot. */
+    /** Creates a view that owns the snapshot, and closes the snapshot on a failure. */
     static GraphView of(GraphContext context, BranchSnapshot open) {
         try {
             return new GraphView(context, open);
@@ -88,16 +88,14 @@ public final class GraphView implements AutoCloseable {
         return lineage;
     }
 
-    /**
-     * Opens the state at which the branch of {@link #commit} was forked. That branch is not main.
-     */
+    /** Opens the state at which the branch of {@link #commit} was forked. It must not be main. */
     public GraphView forkPoint() {
         CommitTimestamp fork = lineage().segments().get(1).upTo();
         return of(context, BranchSnapshot.open(context, open.branch(), fork));
     }
 
     /**
-     * How far this view is from a commit of any branch, earlier or later. Reads only the log.
+     * Measures the distance to an earlier or later commit of any branch, from the log alone.
      *
      * @return empty if the cost is above {@code max}, if the branch of the commit was deleted, or
      *     if a schema change makes rows differ that the log does not list
@@ -108,9 +106,9 @@ public final class GraphView implements AutoCloseable {
 
     /**
      * Visits the rows of this view that can differ from those of a commit, each once and in the
-     * view's schema: {@code UPDATED} for one that the view has, else {@code DELETED}. Edges follow
-     * the nodes that exist and precede the deleted ones, so the changes can be applied in batches.
-     * All their keys are in memory, so check {@link #distanceFrom} first.
+     * view's schema: {@code UPDATED} for a row that the view has, else {@code DELETED}. Edges
+     * follow the nodes that exist and precede the deleted nodes, so the changes can be applied in
+     * batches. All their keys are in memory, so check {@link #distanceFrom} first.
      *
      * @param visitor returns whether to continue
      * @return false if the visitor stopped, or if the branch of the commit was deleted
@@ -120,8 +118,8 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * The first node or edge that meets a condition, among those that the commits after one have
-     * changed. Reads only the log.
+     * Finds the first node or edge that meets a condition, among those that changed after a commit.
+     * The search reads only the log.
      */
     public Optional<EntityKey> findChangedSince(
             CommitTimestamp after, Predicate<EntityKey> condition) {
@@ -161,26 +159,26 @@ public final class GraphView implements AutoCloseable {
         return StoredVectors.find(open.now(), context.id(), model, text, dimensions);
     }
 
-    /** Grows whenever computed vectors are stored; 0 if there never were any. */
+    /** A number that grows whenever computed vectors are stored; 0 if none ever were. */
     public long vectorGeneration() {
         return StoredVectors.generation(open.now(), context.id());
     }
 
     /**
-     * Accepts the {@link String#hashCode} of every text that got a vector after a generation, and
-     * perhaps others.
+     * Returns a filter that accepts the {@link String#hashCode} of every text that was embedded
+     * after a generation. The filter can have false positives.
      */
     public IntPredicate embeddedSince(long generation) {
         return StoredVectors.addedSince(open.now(), context.id(), generation);
     }
 
-    /** The node, if it exists. Key values can be raw, as in a row. */
+    /** Returns the node, if it exists. Key values can be unparsed, as in a loaded row. */
     public Optional<Node> node(EntityKey.NodeKey key) {
         NodeRef ref = keys.ref(key);
         return branchOverlay.get(space -> space.node(ref)).map(entry -> rowMapper.node(ref, entry));
     }
 
-    /** The edge, if it exists. Key values can be raw, as in a row. */
+    /** Returns the edge, if it exists. Key values can be unparsed, as in a loaded row. */
     public Optional<Edge> edge(EntityKey.EdgeKey key) {
         EdgeRef ref = keys.ref(key);
         return branchOverlay.get(space -> space.edge(ref)).map(entry -> rowMapper.edge(ref, entry));
@@ -209,8 +207,8 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * All rows of the type in consecutive ranges. If there are many rows, there are two ranges of
-     * similar size for two readers.
+     * Splits the rows of the type into consecutive ranges. A large type has two ranges of similar
+     * size, for two parallel readers.
      */
     public List<RowRange> ranges(EntityType type) {
         return RowBatches.ranges(branchOverlay, type).stream()
@@ -219,8 +217,8 @@ public final class GraphView implements AutoCloseable {
     }
 
     /**
-     * Passes the parts of every row of the range to the cells, ordered by key. The first part is
-     * column 0.
+     * Passes the selected fields of every row of the range to the sink, ordered by key. The first
+     * field is column 0.
      */
     public void each(RowRange range, List<RowField> parts, ColumnSink columnSink) {
         var rows = new RowProjector(range.type(), parts, columnSink);
@@ -233,7 +231,7 @@ public final class GraphView implements AutoCloseable {
         }
     }
 
-    /** Passes the parts of every row of the type to the cells. */
+    /** Passes the selected fields of every row of the type to the sink. */
     public void each(EntityType type, List<RowField> parts, ColumnSink columnSink) {
         ranges(type).forEach(range -> each(range, parts, columnSink));
     }
@@ -250,7 +248,6 @@ public final class GraphView implements AutoCloseable {
         return first(mapped(scan, rowMapper::edge), limit);
     }
 
-    /** The outgoing edges of a type. */
     public Iterable<Edge> outgoing(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);
         return mapped(
@@ -258,7 +255,6 @@ public final class GraphView implements AutoCloseable {
                 rowMapper::edge);
     }
 
-    /** The incoming edges of a type. */
     public Iterable<Edge> incoming(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);
         return mapped(
@@ -274,10 +270,11 @@ public final class GraphView implements AutoCloseable {
 
     /**
      * At most {@code limit} nodes of a type with these values, after the given key, ordered by key.
-     * An index over some of the properties makes the search fast; without one it reads all nodes of
-     * the type.
+     * An index over some of the properties makes the search fast; without an index it reads all
+     * nodes of the type.
      *
-     * @param values raw, as in a row, by the names of properties; null finds nodes without a value
+     * @param values unparsed values as in a loaded row, by property name; null finds nodes without
+     *     a value
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_REQUEST for a property or value that
      *     the type cannot have
      */
@@ -291,7 +288,7 @@ public final class GraphView implements AutoCloseable {
                 .toList();
     }
 
-    /** The edges of a type with these values; see the method for nodes. */
+    /** Finds the edges of a type with these values, as the overload for nodes does. */
     public List<Edge> find(
             EdgeType type,
             Map<String, @Nullable Object> values,
@@ -314,7 +311,7 @@ public final class GraphView implements AutoCloseable {
         return all;
     }
 
-    /** The number of nodes or edges of the type. Costs one read. */
+    /** The number of nodes or edges of the type, from stored counters and without a scan. */
     public long count(EntityType type) {
         return branchOverlay.count(type)
                 - branchOverlay.layers().stream()

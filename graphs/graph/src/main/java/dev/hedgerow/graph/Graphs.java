@@ -52,11 +52,11 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Creates, finds, renames and deletes graphs. A name is unique in its tenant, and an id is never
- * used again. Methods with a {@link Transaction} take part in it.
+ * Creates, finds and renames graphs; {@link DeletedGraphs} deletes them. A name is unique in its
+ * tenant, and an id is never reused. A method with a {@link Transaction} joins that transaction.
  */
 public final class Graphs {
-    /** The field of a catalog row with the cell to which the graph has moved. */
+    /** The index of the catalog row's field that names the cell to which the graph has moved. */
     static final int CELL = 5;
 
     /** How long a request that was routed before a move can still arrive. */
@@ -103,7 +103,7 @@ public final class Graphs {
         return open(store.<GraphId>transact(tx -> create(tx, request, schema, Rules.NONE)));
     }
 
-    /** {@link #create(CreateGraph)} in the caller's transaction. */
+    /** Creates a graph like {@link #create(CreateGraph)}, in the caller's transaction. */
     public GraphId create(Transaction tx, CreateGraph request, Rules main) {
         return create(tx, request, schema(request), main);
     }
@@ -127,7 +127,7 @@ public final class Graphs {
     }
 
     /**
-     * @param created the first commit of main; empty for that of the transaction
+     * @param created the first commit of main; empty if that is the commit of this transaction
      */
     private void register(
             Transaction tx,
@@ -162,14 +162,15 @@ public final class Graphs {
     /**
      * Rows of another layer that belong to a graph, and to its dump.
      *
-     * @param prefix of their keys, and of the names of their protections; it contains the id
+     * @param prefix the prefix of their keys, and of the names of their protections; it contains
+     *     the graph's id
      * @param check throws for an invalid row
      */
     public record Attachment(String name, Function<GraphId, Key> prefix, Consumer<Entry> check) {}
 
     /**
-     * The rows of a new graph before {@link #publish}. Closing deletes them unless they were
-     * published.
+     * The rows of a new graph before {@link #publish}. {@link #close} deletes the rows unless they
+     * were published.
      */
     public static final class Staged implements AutoCloseable {
         final StagedGraph rows;
@@ -196,8 +197,8 @@ public final class Graphs {
     /**
      * Reads a {@link #dump} as a graph with a new id and the same commit ids.
      *
-     * @throws HedgerowException INVALID_REQUEST with the position, if it is damaged, cut, or from
-     *     the future
+     * @throws HedgerowException INVALID_REQUEST with the position, if the dump is damaged,
+     *     truncated, or from the future
      */
     public Staged stageDump(InputStream dump, List<Attachment> attachments) {
         GraphId id = ids.graph();
@@ -221,7 +222,7 @@ public final class Graphs {
                         progress));
     }
 
-    /** Makes staged rows a graph of the catalog; fails like {@link #requireFree}. */
+    /** Adds a staged graph to the catalog, or fails like {@link #requireFree}. */
     public GraphId publish(
             Transaction tx, Staged staged, String tenant, String name, String actor, Rules main) {
         StagedGraph graph = staged.rows;
@@ -248,12 +249,12 @@ public final class Graphs {
         return peek(entry);
     }
 
-    /** Opens a graph without counting as a use. Reads of a hibernated one fail with MOVED. */
+    /** Opens a graph without recording a use. Reads of a hibernated graph fail with MOVED. */
     public Graph peek(CatalogEntry entry) {
         return new Graph(context(entry.id()), entry);
     }
 
-    /** Sets the listener that runs before a graph is opened. It can block, and throw. */
+    /** Sets the listener that runs before a graph is opened. The listener can block or throw. */
     public void onUse(Consumer<GraphId> listener) {
         uses = listener;
     }
@@ -262,7 +263,7 @@ public final class Graphs {
         backfills = listener;
     }
 
-    /** The graph that has recently moved away with this name. */
+    /** Returns the graph that had this name and has recently moved to another cell. */
     public Optional<GraphId> released(Reader reader, String tenant, String name) {
         return reader.get(GraphKeys.released(tenant, name))
                 .filter(row -> row.stamp().instant().plus(ROUTED_MAX).isAfter(store.time()))
@@ -275,14 +276,14 @@ public final class Graphs {
         return schemas.backfilled().sum();
     }
 
-    /** The catalog entry of the graph; fails like {@link #open}. */
+    /** Returns the catalog entry of the graph, or fails like {@link #open}. */
     public CatalogEntry entry(GraphId id) {
         try (var now = store.snapshot()) {
             return entry(now, id);
         }
     }
 
-    /** {@link #entry(GraphId)}, or empty if the graph does not exist. */
+    /** Returns the catalog entry, or empty if the graph is deleted, moved or unknown. */
     public Optional<CatalogEntry> find(GraphId id) {
         try (var now = store.snapshot()) {
             return now.get(graphKey(id))
@@ -292,7 +293,7 @@ public final class Graphs {
         }
     }
 
-    /** {@link #entry(GraphId)} at the reader's timestamp. */
+    /** Returns the {@linkplain #entry(GraphId) entry} at the reader's timestamp. */
     public CatalogEntry entry(Reader reader, GraphId id) {
         Optional<Tuple> found = reader.get(graphKey(id)).map(Entry::tuple);
         if (found.isPresent() && found.get().size() > CELL) {
@@ -318,7 +319,6 @@ public final class Graphs {
         }
     }
 
-    /** The graph with this name. */
     public Optional<Graph> find(String tenant, String name) {
         try (var now = store.snapshot()) {
             return find(now, tenant, name).map(id -> open(entry(now, id)));
@@ -338,7 +338,6 @@ public final class Graphs {
         }
     }
 
-    /** {@link #list(String, Optional, int)} at the reader's timestamp. */
     public List<CatalogEntry> list(
             Reader reader, String tenant, Optional<String> after, int limit) {
         KeyRange all = GraphKeys.names(tenant);
@@ -354,7 +353,7 @@ public final class Graphs {
                 .map(name -> new GraphId(name.tuple().string(0)));
     }
 
-    /** Counts {@link #all}. */
+    /** The number of graphs of all tenants. */
     public long count() {
         try (var now = store.snapshot()) {
             return all(now).count();
@@ -367,7 +366,7 @@ public final class Graphs {
     }
 
     /**
-     * {@link #rename(GraphId, String)} in the caller's transaction.
+     * Renames the graph in the caller's transaction.
      *
      * @throws HedgerowException ALREADY_EXISTS if another graph of the tenant has the name
      */
@@ -400,14 +399,15 @@ public final class Graphs {
         return ErasedRows.epoch(reader, id);
     }
 
-    /** For files that do not outlast the process. */
+    /** The directory for files that do not outlive the process. */
     public Path temporaryFolder() {
         return loads.folder();
     }
 
     /**
      * Reserves types of main for a source, each with the names of its properties. Other writers can
-     * neither add nor delete their rows, nor change these properties. An empty map ends this.
+     * neither add nor delete their rows, nor change these properties. An empty map ends the
+     * reservation.
      */
     public static void reserve(Transaction tx, GraphId graph, Map<String, Set<String>> types) {
         Ownership.write(tx, graph, types);
@@ -423,13 +423,13 @@ public final class Graphs {
         return Ownership.asOwner(inCommit, writes);
     }
 
-    /** The graph whose {@link #keys} these are. */
+    /** Returns the graph that owns a range from {@link #keys}. */
     public static Optional<GraphId> ownerOf(KeyRange keys) {
         return keys.startAfter().isPresent() ? Optional.empty() : GraphKeys.startingAt(keys.from());
     }
 
     /**
-     * An erasure in a graph.
+     * Returns the handle of a new or interrupted erasure in a graph.
      *
      * @param id unique in the graph, and chosen by the caller
      */
@@ -438,9 +438,9 @@ public final class Graphs {
     }
 
     /**
-     * Sets the listener that is told the graph and branch after each write, merge, revert and
-     * schema change on this node, whatever its outcome. It runs on the writer's thread, and must
-     * not block.
+     * Sets the listener that gets the graph and branch after each write, load, merge, revert and
+     * index backfill on this node, unless that call throws. The listener runs on the writer's
+     * thread, and must not block.
      */
     public void onWrite(BiConsumer<GraphId, String> listener) {
         writes = listener;
@@ -449,7 +449,7 @@ public final class Graphs {
     /**
      * Stores computed vectors, without a commit. {@link GraphView#vector} finds them.
      *
-     * @param epoch of the view from which the texts were read
+     * @param epoch the epoch of the view from which the texts were read
      * @throws HedgerowException LOCKED if an erasure has run since then, because it can have
      *     removed the texts
      */
@@ -461,7 +461,8 @@ public final class Graphs {
     }
 
     /**
-     * Erases the computed vectors of texts that no stored version of a row has. Can be repeated.
+     * Erases the computed vectors of texts that no stored version of a row has. The call is
+     * idempotent.
      *
      * @param progress receives the number of versions that were read
      * @param waiting as in {@link Store.Versions}

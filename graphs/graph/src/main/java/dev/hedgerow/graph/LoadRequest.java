@@ -43,7 +43,6 @@ public record LoadRequest(
         return new LoadRequest(branch, sources, "", actor, Optional.empty(), (_, _) -> {});
     }
 
-    /** The same request with another mode. */
     public LoadRequest mode(Mode requested) {
         return new LoadRequest(
                 branch, sources, message, actor, idempotencyKey, progress, requested);
@@ -57,25 +56,25 @@ public record LoadRequest(
     @FunctionalInterface
     public interface Progress {
         /**
-         * Called while rows are read; the commit follows the last call.
+         * Receives the progress while rows are read. The commit follows the last call.
          *
-         * @param rows of all inputs that were read so far
-         * @param bytes of all inputs that were read so far
+         * @param rows the rows read so far, from all inputs
+         * @param bytes the bytes read so far, from all inputs
          */
         void at(long rows, long bytes);
     }
 
     /** How a load treats rows without an explicit operation. */
     public enum Mode {
-        /** Insert or change rows. Properties that a row does not have keep their values. */
+        /** Inserts or updates rows. Properties that a row omits keep their values. */
         MERGE(RowOperation.MERGE),
-        /** Insert or replace whole rows. Properties that a row does not have lose their values. */
+        /** Inserts or replaces whole rows. Properties that a row omits lose their values. */
         REPLACE(RowOperation.UPSERT),
-        /** Insert rows. If one of them exists, the load is refused. */
+        /** Inserts rows. The load is rejected if any of them exists. */
         INSERT(RowOperation.INSERT),
         /**
-         * As MERGE, and delete the rows that the load lacks. This applies to the types of which the
-         * load has at least one row.
+         * Works like MERGE, and also deletes the rows that the load lacks, in each type of which
+         * the load has at least one row.
          */
         SYNC(RowOperation.MERGE);
 
@@ -93,9 +92,9 @@ public record LoadRequest(
     /**
      * Limits for memory and disk space of a load or a large merge.
      *
-     * @param folder for temporary files, which have no name
+     * @param folder the directory for temporary files, which are unlinked at once
      * @param transactionBytes the approximate size up to which a load or merge is one ordinary
-     *     transaction; a larger one uses a bulk load
+     *     transaction; anything larger uses a bulk load
      * @param partBytes the size of a sort buffer; a load uses up to three at once, a merge up to
      *     five
      */
@@ -105,7 +104,7 @@ public record LoadRequest(
             return new Limits(folder, 15L << 20, 32 << 20);
         }
 
-        /** The same limits, or lower ones if the heap has less than about a GiB. */
+        /** Returns these limits, lowered if the heap is smaller than about a GiB. */
         public Limits within(long heapBytes) {
             return new Limits(
                     folder,

@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entity or property that both branches changed differently.
  *
- * @param id for the resolution; the same in every preview
+ * @param id names the conflict in a resolution, and is the same in every preview
  * @param entity the node or edge
  * @param property empty if one side deleted the entity and the other changed it
  * @param base the merge base
  * @param ours the target branch
  * @param theirs the merged branch
- * @param digest of the three values; a {@link MergeRequest.Resolution.Decision} applies while it
- *     stays the same
+ * @param digest a hash of the three values; a {@link MergeRequest.Resolution.Decision} applies
+ *     while this hash stays the same
  * @param problem one sentence for people
- * @param row in an open graph, the entity as ours has it, or else theirs
+ * @param row in an open graph, the entity on the target branch, or else on the merged branch
  */
 public record MergeConflict(
         String id,
@@ -36,26 +36,26 @@ public record MergeConflict(
 
     /** What the two branches have done. */
     public enum Kind {
-        /** Both gave a property another value. */
+        /** Both branches gave a property different values. */
         PROPERTY,
-        /** One deleted the entity, and the other changed it or added an edge to it. */
+        /** One branch deleted the entity, and the other changed it or added an edge to it. */
         DELETED_AND_CHANGED,
         /**
-         * One wrote to a type or property that the other dropped, converted back, or gave a new
-         * key.
+         * One branch wrote to a type or property that the other dropped, converted back, or gave a
+         * new key.
          */
         DROPPED_AND_CHANGED,
         /**
-         * In an open graph, each has its own node with the same unique values. No resolution
-         * applies: a commit on the merged branch must give its node the id of ours.
+         * In an open graph, each branch has its own node with the same unique values. No resolution
+         * applies: a commit on the merged branch must give its node the id of the target's node.
          */
         DUPLICATE,
         /**
-         * In an open graph, a derived id names another entity on each side, and a change of one
-         * would reach the other: one side has deleted the entity and created it again, or both have
-         * created it and one has lost the identity since. Only a resolution that names it applies,
-         * also to the relationships of a node. To keep both, a commit on the merged branch gives
-         * its entity another id.
+         * In an open graph, a derived id names a different entity on each branch, so a change of
+         * one entity would apply to the other. Either one branch deleted and recreated the entity,
+         * or both created it and one entity has since lost its identity. Only a resolution that
+         * names the conflict applies, and it also covers the relationships of a node. To keep both
+         * entities, a commit on the merged branch gives its entity another id.
          */
         ID_COLLISION
     }
@@ -65,8 +65,8 @@ public record MergeConflict(
      *
      * @param value for whole rows the {@link Node} or {@link Edge}; null for no value
      * @param commit the commit that set the value, also if a merge brought it here. If the store no
-     *     longer keeps the state before, the oldest commit that is known to have written it. Empty
-     *     for a row that never existed.
+     *     longer keeps the previous state, this is the oldest commit that is known to have written
+     *     it. It is empty for a row that never existed.
      */
     public record Side(@Nullable Object value, Optional<Commit> commit) {
         /** A side whose commit is not known yet. */

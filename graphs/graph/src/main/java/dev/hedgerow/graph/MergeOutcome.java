@@ -4,9 +4,9 @@ import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Violation;
 import java.util.List;
 
-/** The outcome of a merge. Every outcome except a merge has written nothing. */
+/** The outcome of a merge. Only {@link Merged} has written anything. */
 public sealed interface MergeOutcome {
-    /** One commit on the target branch. */
+    /** The merge became one commit on the target branch. */
     record Merged(CommitTimestamp commit, Counts counts, boolean replayed)
             implements MergeOutcome {}
 
@@ -14,7 +14,7 @@ public sealed interface MergeOutcome {
     record UpToDate(CommitTimestamp head) implements MergeOutcome {}
 
     /**
-     * Conflicts without a resolution.
+     * Some conflicts have no resolution.
      *
      * @param conflicts the first {@link MergeConflict#LISTED_MAX}, ordered by id
      * @param total the number of conflicts
@@ -32,6 +32,6 @@ public sealed interface MergeOutcome {
         }
     }
 
-    /** A branch has another head than the request expects. */
+    /** The head of a branch differs from the head that the request expects. */
     record HeadMoved(String branch, CommitTimestamp head) implements MergeOutcome {}
 }

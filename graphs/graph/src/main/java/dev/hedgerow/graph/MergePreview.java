@@ -15,16 +15,16 @@ import java.util.function.Predicate;
  *
  * @param from the head of the merged branch
  * @param into the head of the target branch
- * @param schema that the target branch would have; a new version if both changed it
- * @param schemaSteps how that differs from its present schema, by the numbers of types and
+ * @param schema the schema after the merge; a new version if both branches changed it
+ * @param schemaSteps how that differs from the target's current schema, by the numbers of types and
  *     properties
  * @param counts the changes without a conflict
  * @param changes a page of these changes
- * @param next the position of the next page of changes; empty on the last one
+ * @param next the position of the next page of changes; empty on the last page
  * @param conflicts a page of the conflicts without a resolution, ordered by id
  * @param inConflict the number of these conflicts
  * @param violations why the merge would be refused even without a conflict
- * @param digest of all {@linkplain Page#isVisible visible} changes and the schema steps, in
+ * @param digest a hash of all {@linkplain Page#isVisible visible} changes and the schema steps, in
  *     hexadecimal; empty for a preview of the stored changes
  */
 public record MergePreview(
@@ -41,7 +41,7 @@ public record MergePreview(
         String digest) {
     public static final int CHANGES_MAX = 1_000;
 
-    /** The same preview with fewer changes. */
+    /** Returns this preview with only the changes that the predicate accepts. */
     public MergePreview with(Predicate<Change> isListed) {
         return new MergePreview(
                 from,
@@ -57,7 +57,7 @@ public record MergePreview(
                 digest);
     }
 
-    /** The approximate heap of the listed changes. */
+    /** The approximate heap size of the listed changes. */
     public long bytes() {
         return changes.stream().mapToLong(Change::heapBytes).sum();
     }
@@ -67,7 +67,7 @@ public record MergePreview(
     public interface Visitor {
         /**
          * @param position orders the changes, as in pages
-         * @param bytes of the values before and after the change
+         * @param bytes the size of the values before and after the change
          */
         void visit(Key position, Change change, long bytes);
     }
@@ -76,7 +76,7 @@ public record MergePreview(
      * What a preview lists.
      *
      * @param conflicts the maximum number of conflicts
-     * @param after the id of a conflict; only later ones are listed
+     * @param after the id of a conflict; only later conflicts are listed
      * @param visitor also gets the changes that are not listed
      * @param isVisible whether the changes are the difference between what queries read before and
      *     after the merge, each state under its own schema. Otherwise they are the rows that the
@@ -93,7 +93,9 @@ public record MergePreview(
             this(changes, conflicts, after, Optional.empty(), false);
         }
 
-        /** No page, but all visible changes for a visitor. It can get a change twice. */
+        /**
+         * Lists nothing, but passes all visible changes to a visitor, which can get a change twice.
+         */
         public static Page visiting(Visitor visitor) {
             return new Page(
                     Difference.Selection.first(0), 0, Optional.empty(), Optional.of(visitor), true);

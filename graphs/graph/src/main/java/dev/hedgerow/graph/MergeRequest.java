@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a three-way merge into a branch, as one commit.
  *
- * @param from a branch or tag, or the id of a commit, as the source says
+ * @param from a branch or tag, or the id of a commit, depending on {@code source}
  * @param resolutions by the conflict's id
  * @param otherwise resolves all other conflicts
  * @param ifHeads the merge is refused unless the branches have these heads
  * @param message at most 4,096 characters; empty for a default message with the branch
- * @param inCommit joins the transaction of the commit; an exception from it ends the merge
+ * @param inCommit joins the transaction of the commit; it can throw to abort the merge
  */
 public record MergeRequest(
         Source source,
@@ -62,11 +62,11 @@ public record MergeRequest(
 
     /** What is merged, and against which base. */
     public enum Source {
-        /** The commits of a branch or tag since the merge base. */
+        /** Merges the commits of a branch or tag since the merge base. */
         BRANCH,
-        /** The state before a commit, against the commit. */
+        /** Merges the state before a commit, with that commit as the base. */
         REVERT,
-        /** A commit, against the state before it. Later merges of its branch do not know of it. */
+        /** Merges a commit, with the state before it as the base. Later merges ignore this pick. */
         CHERRY_PICK;
 
         /** The action in messages, such as {@code cherry-pick}. */
@@ -79,9 +79,8 @@ public record MergeRequest(
         }
     }
 
-    /** The newest commits that the branches must have; empty for any. */
+    /** The heads that the branches must have. An empty component accepts any head. */
     public record Heads(Optional<CommitTimestamp> from, Optional<CommitTimestamp> into) {
-        /** No condition. */
         public static final Heads ANY = new Heads(Optional.empty(), Optional.empty());
 
         /** A condition only for the target branch. */
@@ -174,7 +173,7 @@ public record MergeRequest(
                 work);
     }
 
-    /** The merge is refused unless this is the newest commit of {@code into}. */
+    /** Adds the condition that this commit is the head of {@code into}. */
     public MergeRequest ifHead(CommitTimestamp head) {
         return ifHeads(new Heads(ifHeads.from(), Optional.of(head)));
     }
@@ -193,15 +192,12 @@ public record MergeRequest(
                 inCommit);
     }
 
-    /**
-     * Receives the progress of a large merge. An exception from it ends the merge, and nothing is
-     * written.
-     */
+    /** Receives the progress of a large merge, and can throw to abort it before the commit. */
     @FunctionalInterface
     public interface Progress {
         /**
-         * Called about every ten thousand rows, on the merging thread, with the number of rows of
-         * the current step.
+         * Receives the row count of the current step about every 10,000 rows, on the merging
+         * thread.
          */
         void at(long rows);
     }
@@ -220,12 +216,12 @@ public record MergeRequest(
         /** Takes the value of the merge base. */
         record Base() implements Choice {}
 
-        /** Sets this value for the property, raw as in a row. Not for a conflict of whole rows. */
+        /** Sets the property to this unparsed value. A conflict of whole rows cannot use it. */
         record Value(@Nullable Object raw) implements Choice {}
 
         /**
-         * A choice for the three values that a conflict had. If they have changed, the conflict has
-         * no resolution.
+         * A choice for the three values that a conflict had. If the values have changed since, the
+         * conflict stays unresolved.
          *
          * @param digest {@link MergeConflict#digest}
          */
@@ -238,7 +234,7 @@ public record MergeRequest(
      * @param at a commit or time in the history of the branch
      * @param ifHead the revert is refused unless this is the newest commit of the branch
      * @param message at most 4,096 characters; empty for a default message
-     * @param part if only some rows return; {@code at} can then be any state that the branch
+     * @param part the rows to revert, if not all; {@code at} can then be any state that the branch
      *     contains
      */
     public record RevertTo(
@@ -260,7 +256,7 @@ public record MergeRequest(
             this(branch, at, ifHead, message, actor, idempotencyKey, Optional.empty(), _ -> {});
         }
 
-        /** The same with work in the transaction of its commit, as in a merge. */
+        /** Adds work to the transaction of the revert's commit. */
         public RevertTo inCommit(Consumer<Transaction> work) {
             return new RevertTo(branch, at, ifHead, message, actor, idempotencyKey, part, work);
         }

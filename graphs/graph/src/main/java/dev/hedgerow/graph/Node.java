@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
  * A node in a view.
  *
  * @param key the values of the type's key, or its generated id
- * @param values by number of the property, without nulls; must not be modified
+ * @param values by property number, without nulls; must not be modified
  * @param version the commit that wrote it
  */
 public record Node(
         NodeType type, List<Object> key, Map<Integer, Object> values, CommitTimestamp version) {
-    /** The identity of the node. */
     public EntityKey.NodeKey entity() {
         return new EntityKey.NodeKey(type.name(), key);
     }

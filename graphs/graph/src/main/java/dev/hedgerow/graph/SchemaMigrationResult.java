@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The result of a schema migration.
  *
- * @param before the version that the branch followed
- * @param version the version that it follows now, or that is pending; the same if nothing changed
+ * @param before the previous schema version of the branch
+ * @param version its current or pending version; equal to {@code before} if nothing changed
  * @param steps the executed steps, one line for each
  * @param dropped rules whose index entries must be removed
  */
@@ -29,9 +29,9 @@ public record SchemaMigrationResult(
     public record Dropped(int type, int constraint, boolean unique) {}
 
     /**
-     * A migration that was not made.
+     * The plan of a migration, which has not been executed.
      *
-     * @param version the version that the branch follows
+     * @param version the current schema version of the branch
      * @param result the version after the steps
      */
     public record Preview(int version, int result, List<Assessment> steps) {}
@@ -41,7 +41,7 @@ public record SchemaMigrationResult(
      *
      * @param rows the number of rows that it reads, rewrites or hides
      * @param obstacles the number of problems that prevent it
-     * @param first the first of them
+     * @param first the first of these problems
      * @param complete whether all its rows were searched for obstacles
      */
     public record Assessment(
@@ -49,7 +49,7 @@ public record SchemaMigrationResult(
         public static final int LISTED_MAX = 20;
     }
 
-    /** Receives the progress of a migration. An exception from it interrupts the migration. */
+    /** Receives the progress of a migration, and can throw to interrupt the migration. */
     @FunctionalInterface
     public interface Progress {
         void at(long rows, long total);

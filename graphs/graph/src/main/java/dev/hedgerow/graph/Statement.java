@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The Cypher statement that computed the rows of a write, with its read set. The write is refused
  * if a later commit changed what the statement read.
  *
- * @param text tells it from other statements, with its parameters; an idempotency key belongs to it
+ * @param text the statement with its parameters, to which an idempotency key is bound
  * @param reads what the rows depend on
  */
 public record Statement(String text, ReadSet reads) {
@@ -26,8 +26,8 @@ public record Statement(String text, ReadSet reads) {
     /**
      * The typed changes that a statement computed, for one commit.
      *
-     * @param schemaVersion that the statement read, and that the changes follow
-     * @param epoch of the {@link Commit.Lineage} that the statement read
+     * @param schemaVersion the version that the statement read, and to which the changes conform
+     * @param epoch the epoch of the {@link Commit.Lineage} that the statement read
      * @param changes at most one for each entity; not copied, so that a long list can be computed
      *     while it is read. An update has the entity before and after it, and writes the properties
      *     that differ.
@@ -51,7 +51,7 @@ public record Statement(String text, ReadSet reads) {
      * @param types node and edge types whose rows were all read
      * @param entities single nodes and edges, whether they existed or not
      * @param adjacencies edges of single nodes
-     * @param searches by the values of a property
+     * @param searches the predicates of searches, which detect phantoms
      */
     public record ReadSet(
             CommitTimestamp at,
@@ -66,7 +66,7 @@ public record Statement(String text, ReadSet reads) {
             searches = List.copyOf(searches);
         }
 
-        /** Everything that some statements read at one commit; at least one. */
+        /** Returns the union of one or more read sets of the same commit. */
         public static ReadSet union(List<ReadSet> parts) {
             return parts.size() == 1
                     ? parts.getFirst()
@@ -125,8 +125,8 @@ public record Statement(String text, ReadSet reads) {
             /**
              * All scans and searches of an open graph's nodes or relationships.
              *
-             * @param scopes cover them. Each is empty for all rows, a label, or a label with a
-             *     property and its canonical value.
+             * @param scopes cover these scans and searches. Each scope is empty for all rows, a
+             *     label, or a label with a property and its canonical value.
              * @param wasScanned whether a scan has returned the entity with an id
              * @param matches whether a scan or a search would return a row
              */

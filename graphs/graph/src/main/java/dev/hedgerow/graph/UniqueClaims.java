@@ -27,16 +27,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The unique values that the statements of an open transaction have taken and given up. It finds a
- * duplicate at the statement that makes it. The commit checks them again. Not thread-safe.
+ * The unique values that the statements of an open transaction have taken and released. This class
+ * finds a duplicate at the statement that creates it, and the commit checks the values again. Not
+ * thread-safe.
  */
 public final class UniqueClaims {
     private final GraphContext context;
 
-    /** Empty for a value that was given up. */
+    /** The holder of each value, which is empty if the transaction has released the value. */
     private final Map<Value, Optional<Ref>> holders = new HashMap<>();
 
-    /** The values that nobody had at the head when a statement took them. */
+    /** The values that no entity had at the head when a statement took them. */
     private final Set<Value> free = new HashSet<>();
 
     /**
@@ -46,14 +47,14 @@ public final class UniqueClaims {
      */
     public record Value(int type, Tuple values) {}
 
-    /** An entity takes a value, or gives it up. */
+    /** An entity takes or releases a value. */
     private record Move(Ref entity, Value value, boolean isTaken) {}
 
     UniqueClaims(GraphContext context) {
         this.context = context;
     }
 
-    /** The values that some changes take or give up. */
+    /** Returns the values that the changes take or release. */
     public List<Value> changedBy(Schema schema, List<Change> changes) {
         return moves(schema, changes).stream().map(Move::value).toList();
     }
@@ -71,8 +72,8 @@ public final class UniqueClaims {
      * Adds the changes of a statement.
      *
      * @throws HedgerowException ROWS_INVALID if another entity has one of their values, in the
-     *     transaction or at the head of the branch; TRANSACTION_CONFLICT if it got the value after
-     *     the snapshot
+     *     transaction or at the head of the branch; TRANSACTION_CONFLICT if that entity got the
+     *     value after the snapshot
      */
     public void check(
             String branch, CommitTimestamp snapshot, Schema schema, List<Change> changes) {
@@ -111,7 +112,7 @@ public final class UniqueClaims {
     }
 
     /**
-     * Tells a conflict from a violation, after the commit was rejected.
+     * Distinguishes a conflict from a violation, after the commit was rejected.
      *
      * @throws HedgerowException TRANSACTION_CONFLICT if another commit has taken a value that was
      *     free at its statement
@@ -144,7 +145,7 @@ public final class UniqueClaims {
         var _ = new WriteOutcome.Rejected(List.of(violation), 1).orThrow();
     }
 
-    /** Those that give up a value come first, so that two entities can exchange theirs. */
+    /** Lists the releases before the acquisitions, so that two entities can swap their values. */
     private List<Move> moves(Schema schema, List<Change> changes) {
         RowMapper rows = context.rows(schema.version());
         if (rows.all().stream().allMatch(type -> type.uniques().isEmpty())) {

@@ -18,9 +18,9 @@ public final class UnlistedGraphs {
     private UnlistedGraphs() {}
 
     /**
-     * Reverts a branch of a staged dump, like {@link Graph#revertTo}, whatever its protection is.
+     * Reverts a branch of a staged dump, like {@link Graph#revertTo}, regardless of its protection.
      *
-     * @param name the one that the graph is to get
+     * @param name the future name of the graph
      */
     public static void revert(
             Graphs.Staged dump,
@@ -43,7 +43,7 @@ public final class UnlistedGraphs {
                         progress);
     }
 
-    /** The first page of the unlisted graphs, with the names that they are to get. */
+    /** The first page of the unlisted graphs, with their future names. */
     public static List<CatalogEntry> list(Reader reader) {
         return reader.scan(GraphKeys.unlisted(), Reader.PAGE, Reader.Direction.ASCENDING).stream()
                 .map(row -> Graphs.decode(new GraphId(row.key().tuple().string(1)), row.tuple()))

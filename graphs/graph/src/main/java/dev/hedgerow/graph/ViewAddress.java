@@ -7,9 +7,9 @@ import dev.hedgerow.kernel.HedgerowException;
 import java.time.Instant;
 
 /**
- * The address of a view: the head of a branch, a commit, or a branch at a time. As text {@code
+ * The address of a view: the head of a branch, a commit, or a branch at a time. Its text is {@code
  * main}, {@code co_…}, {@code 2026-01-01T00:00:00Z} (of main), {@code dev@2026-01-01T00:00:00Z} or
- * {@code dev@co_…}. Times as commands print them are accepted too.
+ * {@code dev@co_…}. The parser also accepts times in the form that commands print.
  */
 public sealed interface ViewAddress {
     /** The newest commit of main. */

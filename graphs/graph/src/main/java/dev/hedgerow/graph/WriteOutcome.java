@@ -21,9 +21,9 @@ public sealed interface WriteOutcome {
             implements WriteOutcome {}
 
     /**
-     * Nothing was written.
+     * The rows violate the schema, and nothing was written.
      *
-     * @param violations the first of them
+     * @param violations the first {@link #VIOLATIONS_MAX} violations
      * @param total the number of violations
      */
     record Rejected(List<Violation> violations, long total) implements WriteOutcome {
@@ -51,7 +51,7 @@ public sealed interface WriteOutcome {
         }
     }
 
-    /** The committed outcome. Throws for the others. */
+    /** Returns this outcome if it is committed, and throws otherwise. */
     default Committed orThrow() {
         return switch (this) {
             case Committed committed -> committed;

@@ -27,7 +27,7 @@ public record WriteRequest(
         rows = List.copyOf(rows);
     }
 
-    /** Rows that no statement computed. */
+    /** Creates a request for rows that no statement computed. */
     public WriteRequest(
             String branch,
             List<Row> rows,
@@ -56,7 +56,7 @@ public record WriteRequest(
         return new WriteRequest(branch, rows, ifHead, message, actor, Optional.of(key), statement);
     }
 
-    /** The same request for rows that a statement computed. */
+    /** Returns this request with the statement that computed its rows. */
     public WriteRequest computedBy(Statement origin) {
         return new WriteRequest(
                 branch, rows, ifHead, message, actor, idempotencyKey, Optional.of(origin));

@@ -22,14 +22,13 @@
  * does not fit into a transaction uses a bulk load ({@code BulkMerge}), as a large load does.
  *
  * <p>Subspace 18, format 1. Types, properties and constraints are stored by number. The number of a
- * branch is never used again, and main is 0. The key of a node is a tuple of its key properties, or
- * its generated id.
+ * branch is never reused, and main is 0. The key of a node is a tuple of its key properties, or its
+ * generated id.
  *
  * <pre>
  * 'name' tenant name                         graph id
- * 'graphs' tenant                            counter: the tenant's graphs
- * 'graphs' tenant actor                      counter: those that the actor has created
- * 'graph' graph                              tenant, name, actor, created, deleted or null
+ * 'released' tenant name                     id of the graph that has moved away under this name
+ * 'graph' graph                              tenant, name, actor, created, deleted or null, cell if moved
  * 'deleted' tenant graph                     when a graph was deleted that can be undeleted
  * 'unlisted' graph                           as 'graph', while a restored graph has no name yet
  * graph 'v' version                          schema, as {@code Schemas.encode}
@@ -37,7 +36,7 @@
  * graph 'b' name                             number, schema version, actor, created,
  *                                            (ancestor's number, its name, up to which stamp …),
  *                                            whether it is protected, allows self-merges, is private,
- *                                            pending schema version or 0, and true if it has a source
+ *                                            pending schema version or 0, optionally: has a source, approvals, admits its creator
  * graph 'bc'                                 number of the next branch
  * graph 'bq'                                 at the last count for a quota: that number, the branches,
  *                                            and the most of one actor

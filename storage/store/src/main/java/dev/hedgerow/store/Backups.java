@@ -36,8 +36,8 @@ public final class Backups {
     private Backups() {}
 
     /**
-     * Completes a folder with the files of the storage. The manifest that this method writes makes
-     * it a backup.
+     * Syncs a checkpoint of the storage and writes its manifest, which makes the directory a
+     * backup.
      *
      * @param tables the SST files of earlier backups of this open store, by name. They never
      *     change, and RocksDB reuses no name while it is open, so they are not read again.
@@ -80,7 +80,7 @@ public final class Backups {
         }
     }
 
-    /** The folder of the copied files. */
+    /** The subdirectory of a backup with the files of the storage. */
     public static Path files(Path folder) {
         return folder.resolve(FILES);
     }
@@ -128,10 +128,10 @@ public final class Backups {
     }
 
     /**
-     * Creates a folder for {@link Stores#open} with everything up to the backup's timestamp. The
-     * backup does not change. {@link Stores#open} refuses a folder whose restore was interrupted.
+     * Restores a backup into a directory for {@link Stores#open}, which rejects the directory if
+     * the restore was interrupted. The backup does not change.
      *
-     * @param target empty or new
+     * @param target an empty or new directory
      * @throws HedgerowException ALREADY_EXISTS if the target is not empty, or as {@link #verify}
      */
     public static Backup restore(Path folder, Path target) {
@@ -139,19 +139,19 @@ public final class Backups {
     }
 
     /**
-     * {@link #restore} for another member of the same cluster: each Raft group continues at its
+     * Restores a backup for another member of the same cluster: each Raft group continues at its
      * position in the backup.
      */
     public static Backup restoreReplica(Path folder, Path target) {
         return restore(folder, target, _ -> {});
     }
 
-    /** For each Raft group, the index of the newest log entry in the backup of a replica. */
+    /** Returns the index of each Raft group's newest log entry in the backup of a replica. */
     public static List<Long> logIndexes(Path folder) {
         return logIndexesOfStore(files(folder));
     }
 
-    /** {@link #logIndexes} of a store that is closed. */
+    /** Returns the {@link #logIndexes} of a closed store. */
     public static List<Long> logIndexesOfStore(Path folder) {
         try (var storage = new ReadOnlyRocksDb(folder)) {
             return IntStream.range(0, RaftGroups.GROUPS_MAX)
@@ -207,15 +207,15 @@ public final class Backups {
     }
 
     /**
-     * A copy of a store in a separate folder, with all commits up to one timestamp.
+     * A copy of a store in a separate directory, with all commits up to one timestamp.
      *
-     * @param format the stored format
-     * @param stamp the newest transaction in it
-     * @param files of the backup, by name
+     * @param format the version of the stored format
+     * @param stamp the timestamp of the newest commit in the backup
+     * @param files sorted by name
      */
     public record Backup(int format, CommitTimestamp stamp, List<StoredFile> files) {
         /**
-         * A file at the time of the backup.
+         * A file as the manifest of a backup lists it.
          *
          * @param size in bytes
          * @param sha256 in hexadecimal

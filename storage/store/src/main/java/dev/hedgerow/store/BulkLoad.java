@@ -7,13 +7,13 @@ import java.util.Optional;
  * An atomic ingestion of any number of rows: they become visible together, at the timestamp of one
  * transaction.
  *
- * <p>From {@link #begun} until it is published or closed, the load has an exclusive lock on its
- * ranges: other transactions that write there fail with LOCKED. So what was read in the ranges at
- * {@link #begun} is still true at the end. Put the rows, {@link #finish}, then call {@link
+ * <p>From {@link #begun} until its publication or {@link #close}, the load has an exclusive lock on
+ * its ranges: other transactions that write there fail with LOCKED. So what was read in the ranges
+ * at {@link #begun} is still true at the end. Put the rows, {@link #finish}, then call {@link
  * Transaction#publish} in a transaction. This transaction may also write in the ranges, and its
  * writes win over rows of the load. Readers at or after its timestamp see the rows; earlier ones
- * never do. Without it the rows never become visible, whatever crashes, and their space is
- * released.
+ * never do. Rows that are not published never become visible, even after a crash, and their space
+ * is released.
  *
  * <p>Memory is bounded: rows are sorted externally, which needs twice their size. Rows that arrive
  * in key order in their range are not sorted again, which is several times faster. Not thread-safe.
@@ -44,16 +44,16 @@ public interface BulkLoad extends AutoCloseable {
     void delete(Key key);
 
     /**
-     * Imports a version from another range or store. Once the load is published, readers see it
-     * from its own timestamp on. That changes the past of the key, so it must never have been read
-     * or written.
+     * Imports a version from another range or store. Once the load is published, readers see the
+     * version from its original timestamp on. That changes the history of the key, so the key must
+     * never have been read or written.
      *
      * @param at before {@link #begun}
      * @param value empty for a deletion
      */
     void putVersion(Key key, CommitTimestamp at, Optional<byte[]> value);
 
-    /** The number of rows that were written so far. */
+    /** The number of rows written so far. */
     long rows();
 
     /** Sorts the rows, verifies them and makes them durable. They are not visible yet. */

@@ -11,10 +11,10 @@ import java.util.List;
  * key and the value of each entry begin and end, and creates no object for an entry.
  */
 public final class EntryBatch {
-    /** A return value that stands for a missing kind: there is no space. */
+    /** The copy methods return this value if the entry does not fit into the batch. */
     public static final int NO_ROOM = -1;
 
-    /** The number of bytes of a key before its tuple. */
+    /** The size of the subspace number, which precedes the tuple of a key. */
     private static final int HEAD = 4;
 
     private static final int SOME = 256;
@@ -26,7 +26,7 @@ public final class EntryBatch {
 
     private int size;
 
-    /** The start of the next entry, with its state before it is kept. */
+    /** The offset of the next entry. The three fields below describe it until {@link #keep}. */
     private int begin;
 
     private int key;
@@ -37,7 +37,6 @@ public final class EntryBatch {
         this.bytes = new byte[bytes];
     }
 
-    /** A batch with these entries. */
     public static EntryBatch of(List<Reader.Entry> entries) {
         int bytes = 0;
         for (Reader.Entry entry : entries) {
@@ -57,7 +56,7 @@ public final class EntryBatch {
         return entryBatch;
     }
 
-    /** The end of the key. One byte follows for the kind of the value. */
+    /** Records the end of the key, which is followed by one byte for the kind of the value. */
     private void keyEndsAt(int place) {
         key = begin + StorageFormat.KEY;
         value = place + 1;
@@ -83,7 +82,7 @@ public final class EntryBatch {
     /**
      * Copies the current key of the cursor in its stored form, after the last entry.
      *
-     * @return its length, or {@link #NO_ROOM} if there are other entries
+     * @return the length of the key, or {@link #NO_ROOM} if it does not fit behind other entries
      */
     public int copyKey(Storage.Cursor at) {
         int length = at.key(bytes, begin);
@@ -101,7 +100,7 @@ public final class EntryBatch {
      * Copies the current value of the cursor after its key. {@link #keep} adds both to the batch.
      *
      * @param keyEnd the start of the version in the copied key, which is overwritten
-     * @return the kind of the value, or {@link #NO_ROOM} if there are other entries
+     * @return the kind of the value, or {@link #NO_ROOM} if it does not fit behind other entries
      */
     public int copyValue(Storage.Cursor at, int keyEnd) {
         keyEndsAt(keyEnd);
@@ -117,7 +116,7 @@ public final class EntryBatch {
         return bytes[keyEnd];
     }
 
-    /** The same for a stored value that is not the cursor's. */
+    /** Copies a stored value from an array, like {@link #copyValue(Storage.Cursor, int)}. */
     public int copyValue(byte[] stored, int keyEnd) {
         if (stored.length > bytes.length - keyEnd && size > 0) {
             return NO_ROOM;
@@ -129,7 +128,7 @@ public final class EntryBatch {
         return stored[0];
     }
 
-    /** Removes the load from the end of an imported value that was copied, and returns it. */
+    /** Removes the timestamp of its bulk load from the copied, imported value, and returns it. */
     public CommitTimestamp removeLoad() {
         end -= Long.BYTES;
         return StorageFormat.importedBy(bytes, end + Long.BYTES);
@@ -145,12 +144,11 @@ public final class EntryBatch {
         begin = end;
     }
 
-    /** The number of entries. */
     public int size() {
         return size;
     }
 
-    /** The array with keys and values; must not be modified. */
+    /** The array with keys and values, which the caller must not modify. */
     public byte[] bytes() {
         return bytes;
     }

@@ -1,17 +1,17 @@
 package dev.hedgerow.store;
 
 /**
- * Reads a range of keys in ascending order, in batches. One thread uses it at a time; others can
- * read from the same reader. It must be closed before the reader.
+ * Reads a range of keys in ascending order, in batches. Only one thread may use an instance at a
+ * time, but other threads can use the same reader. Close the instance before its reader.
  */
 public interface EntryBatches extends AutoCloseable {
-    /** The next batch, valid until the next call; empty at the end. */
+    /** Returns the next batch, which is valid until the next call, and empty at the end. */
     EntryBatch next();
 
     @Override
     void close();
 
-    /** Batches of a reader that can only return entries. */
+    /** Builds batches from {@link Reader#scan}, for a reader that has no faster way. */
     static EntryBatches of(Reader reader, KeyRange range) {
         return new EntryBatches() {
             private KeyRange rest = range;

@@ -31,8 +31,8 @@ public final class ExternalSorter implements AutoCloseable {
     private final List<SortBuffer> buffers;
 
     /**
-     * Runs by the number of times that their records were merged. Each list, from last to first, is
-     * ordered by age.
+     * The runs, indexed by how often their records were merged. Higher tiers are older, and each
+     * tier has its oldest run first.
      */
     private final List<List<SortedRun>> tiers = new ArrayList<>();
 
@@ -42,7 +42,7 @@ public final class ExternalSorter implements AutoCloseable {
     /**
      * Creates a stable sorter, which keeps all records.
      *
-     * @param folder for temporary files, which have no name
+     * @param folder the directory for the temporary files, which are unlinked at once
      * @param bufferBytes the size of the sort buffer
      */
     public ExternalSorter(Path folder, int bufferBytes) {
@@ -108,7 +108,7 @@ public final class ExternalSorter implements AutoCloseable {
         }
     }
 
-    /** All records, ordered by key. Nothing can be added afterwards. */
+    /** Returns all records, ordered by key. No record can be added afterwards. */
     public Iterator<KeyedBytes> sorted() {
         SortBuffer rest = buffers.get(filling);
         var runs = new ArrayList<Iterator<KeyedBytes>>();
@@ -116,7 +116,7 @@ public final class ExternalSorter implements AutoCloseable {
             rest.sort();
             runs.add(rest.iterator());
         } else {
-            // the memory of the buffers is free while the records are read
+            // Spilling the rest frees the buffers while the records are read.
             spill(rest);
             buffers.forEach(SortBuffer::release);
             tiers.reversed().forEach(runs::addAll);

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * A subspace and a tuple, encoded as {@code [4 B subspace][tuple]}. Keys sort like their tuples.
  */
 public final class Key implements Comparable<Key> {
-    /** The maximum size of a key. */
     public static final int BYTES_MAX = 8 * 1024;
 
     private static final int HEAD = 4;
@@ -39,14 +38,14 @@ public final class Key implements Comparable<Key> {
         return encoder;
     }
 
-    /** This key with further elements that are encoded already. */
+    /** Returns this key with further, already encoded elements. */
     public Key with(byte[] encoded, int from, int to) {
         byte[] all = Arrays.copyOf(bytes, bytes.length + to - from);
         System.arraycopy(encoded, from, all, bytes.length, to - from);
         return new Key(all);
     }
 
-    /** This key with the elements of the other key from the given one on. */
+    /** Returns this key with the other key's elements from the index {@code from} on. */
     public Key with(Key other, int from) {
         int at = HEAD;
         for (int skipped = 0; skipped < from; skipped++) {
@@ -59,7 +58,7 @@ public final class Key implements Comparable<Key> {
         return new Key(bytes);
     }
 
-    /** The encoded key; must not be modified. */
+    /** The encoded key, which the caller must not modify. */
     public byte[] bytes() {
         return bytes;
     }
@@ -73,12 +72,12 @@ public final class Key implements Comparable<Key> {
         return TupleDecoder.decode(bytes, HEAD, bytes.length);
     }
 
-    /** The elements of the tuple from the given one on. */
+    /** Decodes the elements of the tuple from the index {@code from} on. */
     public Tuple tuple(int from) {
         return TupleDecoder.decode(bytes, HEAD, bytes.length, from);
     }
 
-    /** The first key after this one. */
+    /** The smallest key that is greater than this key. */
     public Key successor() {
         return new Key(Arrays.copyOf(bytes, bytes.length + 1));
     }
@@ -103,7 +102,7 @@ public final class Key implements Comparable<Key> {
         try {
             return subspace() + tuple().toString();
         } catch (HedgerowException _) {
-            // the end of a range does not have to be a tuple
+            // The bound of a range need not be a tuple.
             return subspace() + ":" + HexFormat.of().formatHex(bytes, HEAD, bytes.length);
         }
     }

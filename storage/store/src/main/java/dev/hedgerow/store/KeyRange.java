@@ -5,28 +5,28 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * An interval of keys.
+ * A half-open interval of keys.
  *
- * @param from the first key in it
- * @param to the first key after it
+ * @param from the inclusive lower bound
+ * @param to the exclusive upper bound
  */
 public record KeyRange(Key from, Key to) {
     /** The keys of all subspaces. */
     public static final KeyRange ALL =
             new KeyRange(Key.wrap(new byte[4]), Key.wrap(new byte[] {-1, -1, -1, -1}));
 
-    /** The key itself and all keys that extend its tuple. */
+    /** The key of the prefix and all keys that extend its tuple. */
     public static KeyRange prefix(Subspace subspace, Tuple prefix) {
         Key from = Key.of(subspace, prefix);
         return new KeyRange(from, afterPrefix(from));
     }
 
-    /** Only the keys that extend the tuple. */
+    /** The keys that extend the prefix, without the key of the prefix itself. */
     public static KeyRange below(Subspace subspace, Tuple prefix) {
         return below(Key.of(subspace, prefix));
     }
 
-    /** Only the keys that extend the key's tuple. */
+    /** The keys that extend a key's tuple, without that key itself. */
     public static KeyRange below(Key prefix) {
         return new KeyRange(prefix.successor(), afterPrefix(prefix));
     }
@@ -39,7 +39,7 @@ public record KeyRange(Key from, Key to) {
         return new KeyRange(key, key.successor());
     }
 
-    /** The part of this range from a key on, or after it. */
+    /** The part of this range after a key. */
     public KeyRange after(Key last) {
         return new KeyRange(last.successor(), to);
     }
@@ -54,8 +54,8 @@ public record KeyRange(Key from, Key to) {
     }
 
     /**
-     * The key after which the range begins, with or without the keys that extend it; empty if the
-     * range begins with a key itself.
+     * Returns the key after which the range begins, either directly or after all keys that extend
+     * it. The result is empty if the lower bound is itself a valid key.
      */
     public Optional<Key> startAfter() {
         try {
@@ -95,7 +95,7 @@ public record KeyRange(Key from, Key to) {
         byte[] bytes = from.bytes();
         int last = bytes.length - 1;
         if (bytes.length == 4) {
-            // a whole subspace: its number is increased, and never overflows
+            // A whole subspace ends at the next number, which never overflows.
             byte[] next = bytes.clone();
             while (++next[last] == 0) {
                 last--;

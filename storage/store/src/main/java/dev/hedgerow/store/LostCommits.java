@@ -29,9 +29,7 @@ public final class LostCommits {
         }
     }
 
-    /**
-     * The timestamps of the backups from this one on that the store was restored from, ascending.
-     */
+    /** Returns the timestamps of the restored backups from {@code first} on, ascending. */
     public static Stream<CommitTimestamp> restoredSince(Reader reader, CommitTimestamp first) {
         KeyRange since =
                 KeyRange.below(HISTORY, Tuple.of(LOST)).startingAt(HISTORY.key(LOST, first));
@@ -42,14 +40,14 @@ public final class LostCommits {
     /** The timestamps that one restore has dropped. */
     public record Gap(CommitTimestamp backup, CommitTimestamp restore) {}
 
-    /** Those of all restores, ascending. */
+    /** Returns the gaps of all restores, ascending. */
     public static Stream<Gap> gaps(Reader reader) {
         return StreamSupport.stream(
                         reader.stream(KeyRange.below(HISTORY, Tuple.of(LOST))).spliterator(), false)
                 .map(row -> new Gap(row.key().tuple().stamp(1), row.stamp()));
     }
 
-    /** The timestamp of the backup whose restore has dropped the commit, if one has. */
+    /** Returns the timestamp of the backup whose restore dropped the commit, if any. */
     public static Optional<CommitTimestamp> restoredTo(Reader reader, CommitTimestamp commit) {
         KeyRange earlier =
                 KeyRange.below(HISTORY, Tuple.of(LOST)).before(HISTORY.key(LOST, commit));

@@ -26,17 +26,17 @@ public interface Reader {
     /**
      * The first entries of a range in ascending order.
      *
-     * @param isLast whether the range has no further ones
+     * @param isLast whether the range has no further entries
      */
     record Slice(List<Entry> entries, boolean isLast) {}
 
-    /** Like an ascending {@link #scan}, but it can end early, after about a MiB of values. */
+    /** Scans in ascending order, but can stop before the limit, after about a MiB of values. */
     default Slice slice(KeyRange range, int limit) {
         List<Entry> entries = scan(range, limit, Direction.ASCENDING);
         return new Slice(entries, entries.size() < limit);
     }
 
-    /** The range in ascending order, in batches of about this size and at least one entry. */
+    /** Reads the range in ascending order, in batches of about this size and at least one entry. */
     default EntryBatches blocks(KeyRange range, int bytes) {
         return EntryBatches.of(this, range);
     }
@@ -54,7 +54,7 @@ public interface Reader {
         return () -> new Pages(this, range);
     }
 
-    /** Virtual threads are not preempted, so a few long scans would occupy all carriers. */
+    /** Yields the carrier: virtual threads are not preempted, so long scans would occupy all. */
     @SuppressWarnings("ThreadPriorityCheck")
     static void yieldBetweenPages() {
         if (Thread.currentThread().isVirtual()) {
@@ -82,7 +82,7 @@ public interface Reader {
         }
 
         /**
-         * The value of a {@linkplain Tuple#record record}, which the function creates from its
+         * Decodes the value as a {@linkplain Tuple#record record}, and applies the function to its
          * fields.
          *
          * @throws HedgerowException CORRUPT with the key if the value is not such a record
@@ -103,7 +103,7 @@ public interface Reader {
         }
     }
 
-    /** The pages of a scan in order. */
+    /** An iterator that scans a range page by page. */
     final class Pages implements Iterator<Entry> {
         private final Reader reader;
         private KeyRange rest;

@@ -55,7 +55,9 @@ final class ReplicaStore implements Store {
     /** How long a read waits for the leader of a cluster. */
     private static final Duration READ_MAX = Duration.ofSeconds(5);
 
-    /** Shorter than the time after which a silent node counts as stopped. */
+    /**
+     * The interval of the check, which is shorter than the time after which a silent node is down.
+     */
     private static final Duration LOADS_CHECKED = Duration.ofSeconds(5);
 
     private static final int CHECKSUM_BYTES = 1 << 20;
@@ -106,7 +108,7 @@ final class ReplicaStore implements Store {
         garbageCollector.start();
     }
 
-    /** What this node has before it takes part in transactions. */
+    /** The components that a node builds before its coordinator. */
     private record State(
             Storage storage,
             Replica replica,
@@ -127,7 +129,7 @@ final class ReplicaStore implements Store {
         }
     }
 
-    /** A store of one node. */
+    /** Opens the store of a node without a cluster. */
     static ReplicaStore local(Storage storage, Environment machine, StoreOptions options) {
         State state = State.of(storage, machine, options);
         var open = new PinnedTimestamps();
@@ -146,7 +148,7 @@ final class ReplicaStore implements Store {
                 state, new LocalCoordinator(replica.readers(), sequencer, log), open);
     }
 
-    /** The store on a node of a cluster. */
+    /** Opens the store of a cluster member. */
     static ReplicaStore member(
             Storage storage, Environment machine, StoreOptions options, RaftGroups groups) {
         State state = State.of(storage, machine, options);
@@ -201,8 +203,8 @@ final class ReplicaStore implements Store {
     }
 
     /**
-     * While a load is in progress anywhere, every node reads from time to time, so that the leader
-     * knows that it runs.
+     * Ends the bulk loads of dead processes. While any load is in progress, the periodic read also
+     * tells the leader that this node is alive.
      */
     private void endAbandonedLoads(ClusterCoordinator cluster) {
         environment
@@ -223,7 +225,7 @@ final class ReplicaStore implements Store {
         try {
             bulkLoadCleaner.cleanAbandoned(cluster::isAbandoned);
         } catch (HedgerowException _) {
-            // there is no leader, or this store is being closed; the next check follows
+            // There is no leader, or this store is closing. The next check tries again.
         }
     }
 
@@ -240,7 +242,7 @@ final class ReplicaStore implements Store {
     @Override
     public Snapshot snapshot(KeyRange keys, CommitTimestamp at) {
         if (at.isAfter(replica.state().group(RaftGroups.SYSTEM).closed())) {
-            // another node may have committed it
+            // Another node may have committed at that timestamp, so this replica catches up.
             coordinator.read(environment.clock().deadline(READ_MAX)).close();
         }
         if (at.isAfter(lastCommitted())) {

@@ -16,7 +16,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Records in a temporary file. The file is written once, in sections that can be read repeatedly.
- * It has no name, so the operating system deletes it when the process ends.
+ * The file is unlinked when it is created, so the operating system deletes it when the process
+ * ends.
  *
  * <p>A record is {@code [4 B key length][4 B value length][key][value]}. Each section has a
  * checksum.
@@ -33,10 +34,10 @@ public final class SpillFile implements AutoCloseable {
     /** The start of the bytes in the buffer that the checksum does not contain yet. */
     private int unsummed;
 
-    /** Consecutive records: the bytes from one position to another. */
+    /** A run of consecutive records, given by the byte offsets of its start and end. */
     public record Section(long from, long to, long checksum) {}
 
-    /** A file in an existing folder. */
+    /** Creates a file in an existing directory. */
     public SpillFile(Path folder) {
         try {
             Path path = Files.createTempFile(folder, "sort", ".tmp");
@@ -107,13 +108,12 @@ public final class SpillFile implements AutoCloseable {
         return section;
     }
 
-    /** The records of a section. */
     public Iterator<KeyedBytes> read(Section section) {
         flush();
         return new Records(section);
     }
 
-    /** The same without the keys. */
+    /** Reads the values of a section, without their keys. */
     public Iterator<byte[]> readValues(Section section) {
         Iterator<KeyedBytes> records = read(section);
         return new Iterator<>() {
@@ -138,7 +138,7 @@ public final class SpillFile implements AutoCloseable {
         }
     }
 
-    /** Reads a section. */
+    /** An iterator over a section, which verifies the checksum at the last record. */
     private final class Records implements Iterator<KeyedBytes> {
         private final Section section;
         private final ByteBuffer in;
@@ -173,7 +173,7 @@ public final class SpillFile implements AutoCloseable {
             }
             int keyBytes = in.getInt();
             int valueBytes = in.getInt();
-            // checked before memory is allocated
+            // Damaged lengths must not cause a huge allocation.
             if (keyBytes < 0 || valueBytes < 0 || (long) keyBytes + valueBytes > left()) {
                 throw damaged();
             }

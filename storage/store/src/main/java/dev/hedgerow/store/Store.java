@@ -37,7 +37,7 @@ public interface Store extends AutoCloseable {
     <T extends @Nullable Object> Outcome<T> transact(
             TransactionOptions options, Function<Transaction, T> function);
 
-    /** {@link #transact} without a token. Returns the function's result. */
+    /** Runs a transaction with the default options, and returns the function's result. */
     default <T extends @Nullable Object> T transact(Function<Transaction, T> function) {
         return transact(TransactionOptions.DEFAULT, function).committed().value();
     }
@@ -64,27 +64,27 @@ public interface Store extends AutoCloseable {
     BulkLoad bulkLoad(List<KeyRange> ranges);
 
     /**
-     * A snapshot with every transaction that was acknowledged before the call. Its timestamp stays
-     * readable until it is closed.
+     * Opens a snapshot with every transaction that was acknowledged before the call. Its timestamp
+     * stays readable until the snapshot is closed.
      */
     Snapshot snapshot();
 
     /**
-     * A snapshot for a thread that must not block. Reads throw {@link WouldBlockException} if the
-     * data is not in memory, or is too large.
+     * Opens a snapshot for a thread that must not block. Reads throw {@link WouldBlockException} if
+     * the data is not in memory, or is too large.
      */
     Snapshot snapshotNonBlocking();
 
     /**
-     * A snapshot of a key range at an earlier timestamp. It rejects reads of other keys, whose
-     * versions can be gone.
+     * Opens a snapshot of a key range at an earlier timestamp. The snapshot rejects reads of other
+     * keys, whose versions may have been collected.
      *
-     * @throws HedgerowException INVALID_REQUEST if it is in the future, HISTORY_GONE if it is
-     *     before the horizon of any of the keys, and no protection covers the range
+     * @throws HedgerowException INVALID_REQUEST if the timestamp is in the future, HISTORY_GONE if
+     *     it is before the horizon of any of the keys and no protection covers the range
      */
     Snapshot snapshot(KeyRange keys, CommitTimestamp at);
 
-    /** {@link #snapshot(KeyRange, CommitTimestamp)} of all keys. */
+    /** Opens a {@linkplain #snapshot(KeyRange, CommitTimestamp) snapshot} of all keys. */
     default Snapshot snapshot(CommitTimestamp at) {
         return snapshot(KeyRange.ALL, at);
     }
@@ -104,21 +104,20 @@ public interface Store extends AutoCloseable {
      */
     Instant expiryTime();
 
-    /**
-     * The newest commit that every new read sees. With several groups it can be a later timestamp.
-     */
+    /** The newest commit that every new read sees; with several Raft groups, possibly later. */
     CommitTimestamp lastCommitted();
 
     /**
      * The horizon of the keys outside of every {@link Scope}: this timestamp and all later ones are
-     * readable. An earlier one is readable while a snapshot of it is open, or a {@linkplain
+     * readable. An earlier timestamp is readable while a snapshot of it is open, or a {@linkplain
      * Transaction#protect protection} exists.
      */
     CommitTimestamp oldestReadable();
 
     /**
-     * Advances the horizon as far as the retention allows, and deletes every unreadable row. The
-     * store also does this continuously at low speed; this is one pass at full speed.
+     * Advances the horizon as far as the retention allows, and removes every version that no
+     * snapshot can read. The garbage collector does so continuously at a low rate; this call runs
+     * one pass at full speed.
      *
      * @return the number of removed rows
      */
@@ -128,11 +127,11 @@ public interface Store extends AutoCloseable {
     void compact();
 
     /**
-     * Copies the store at one timestamp while it runs. On the same disk it uses links, which need
-     * no space. {@link Backups} verifies and restores such copies. A member of a cluster copies
-     * what it has applied, so it needs no leader; see {@link #catchUp}.
+     * Copies the store at one timestamp while it runs. On the same file system the copy uses hard
+     * links, which need no space. {@link Backups} verifies and restores such copies. A member of a
+     * cluster copies what it has applied, so it needs no leader; see {@link #catchUp}.
      *
-     * @param folder empty or new
+     * @param folder an empty or new directory
      * @throws HedgerowException ALREADY_EXISTS if the folder is not empty, DISK_FULL or
      *     INPUT_OUTPUT; the incomplete copy can be deleted
      */
@@ -141,18 +140,18 @@ public interface Store extends AutoCloseable {
     /** The approximate size on disk. */
     long bytes();
 
-    /** The stored versions, below the level of snapshots. */
+    /** Gives access to the stored versions, regardless of snapshots. */
     Versions versions();
 
-    /** Export and import of scopes. */
+    /** Gives access to the export and import of scopes. */
     Transfers transfers();
 
     /** Whether the disk has room for writes. Otherwise they fail with DISK_FULL. */
     boolean hasRoom();
 
     /**
-     * Why writes through this node fail now: its log has failed or does not answer, or its disk is
-     * full. The call does not wait for the disk or for other nodes.
+     * Returns the reason why writes through this node fail now: its log has failed or does not
+     * answer, or its disk is full. The call does not wait for the disk or for other nodes.
      *
      * @return NOT_READY for a stalled write, DISK_FULL, or SHUTTING_DOWN. Without a cluster, any
      *     other code is a failure of the log, which lasts until the store is opened again
@@ -180,10 +179,10 @@ public interface Store extends AutoCloseable {
         return watch(List.of(range));
     }
 
-    /** Watches several ranges. The watch signals a change of any of them. */
+    /** Watches several ranges. The watch signals a change in any of these ranges. */
     Watch watch(List<KeyRange> ranges);
 
-    /** Records from now on when the range was last changed, until the store is closed. */
+    /** Tracks the last commit that changes a range, from now until the store is closed. */
     LastModified lastModified(KeyRange range);
 
     /** The ranges of the layers' keys with their Raft groups, in the order of their keys. */
@@ -206,7 +205,7 @@ public interface Store extends AutoCloseable {
      */
     void catchUp();
 
-    /** What this node does as the leader of a cluster, for metrics. */
+    /** The state of this node as the leader of a cluster, for metrics. */
     default Leadership leadership() {
         return Leadership.NONE;
     }
@@ -215,7 +214,7 @@ public interface Store extends AutoCloseable {
     void close();
 
     /**
-     * The work of a cluster's leader.
+     * The metrics of a cluster's leader.
      *
      * @param leads whether this node leads
      * @param hasLease whether it can answer reads
@@ -224,14 +223,14 @@ public interface Store extends AutoCloseable {
      *     are those of the system group
      */
     record Leadership(boolean leads, boolean hasLease, int sessions, int intents) {
-        /** Of a node that does not lead. */
+        /** The metrics of a node that does not lead. */
         public static final Leadership NONE = new Leadership(false, false, 0, 0);
     }
 
     /**
-     * An interval of keys with the Raft group that decides about its writes.
+     * An interval of keys with the Raft group that owns it.
      *
-     * @param generation the commit that gave it to this group; zero if it has never moved
+     * @param generation the commit that moved the range to this group; zero if it has never moved
      */
     record Range(KeyRange keys, int group, CommitTimestamp generation) {}
 
@@ -251,7 +250,7 @@ public interface Store extends AutoCloseable {
         /**
          * Creates a scope that keeps all versions, and is readable at every timestamp.
          *
-         * @param keys must never have been written before this transaction
+         * @param keys a range that no earlier transaction has written
          */
         public static void create(Transaction tx, KeyRange keys) {
             Scopes.create(tx, keys);
@@ -273,17 +272,17 @@ public interface Store extends AutoCloseable {
             return ProtectedTimestamps.of(reader, keys);
         }
 
-        /** Changes the retention. The horizon follows when garbage collection next runs. */
+        /** Changes the retention. The horizon advances when garbage collection next runs. */
         public void retain(Transaction tx, Optional<Duration> next) {
             Scopes.put(tx, new Scope(keys, next, horizon));
         }
 
-        /** Moves the horizon to the snapshot of the transaction, whatever the retention is. */
+        /** Moves the horizon to the snapshot of the transaction, regardless of the retention. */
         public void dropHistory(Transaction tx) {
             Scopes.put(tx, new Scope(keys, retention, tx.stamp()));
         }
 
-        /** Ends the scope. Its keys must have no versions, or none that anything reads. */
+        /** Removes the scope. Its keys must have no versions, or none that anything reads. */
         public void remove(Transaction tx) {
             Scopes.remove(tx, this);
         }
@@ -295,7 +294,7 @@ public interface Store extends AutoCloseable {
      * {@link Transaction#erase} and {@link Transaction#rewrite}, and calls {@link #purge}.
      *
      * <p>A method that waits calls {@code waiting} about once a second, with the reason. An
-     * exception from it ends the method, which can be repeated.
+     * exception from that callback ends the method, which can be called again.
      */
     interface Versions {
         /** The approximate size of a range on this node's disk. Reads no rows. */
@@ -311,8 +310,9 @@ public interface Store extends AutoCloseable {
         CommitTimestamp settle(Consumer<String> waiting);
 
         /**
-         * The versions that were committed up to a timestamp from {@link #settle}, also those that
-         * no snapshot can read. Ordered by key, then the newest first. Read page by page.
+         * Scans the versions that were committed up to a timestamp from {@link #settle}, including
+         * those that no snapshot can read. They come page by page, ordered by key and then newest
+         * first.
          */
         Iterable<Version> scan(KeyRange keys, CommitTimestamp upTo);
 
@@ -325,9 +325,9 @@ public interface Store extends AutoCloseable {
         List<InstanceId> compact(KeyRange keys, Consumer<String> waiting);
 
         /**
-         * Removes what no snapshot can read of the ranges from every file of every member: tables,
-         * write-ahead logs, manifests and Raft logs. It waits for members that are down, and for
-         * open snapshots that hold such data.
+         * Removes the unreadable versions of the ranges from every file of every member: SST files,
+         * write-ahead logs, manifests and Raft logs. The call waits for members that are down, and
+         * for open snapshots that hold such data.
          *
          * @return the members; empty if this node runs alone
          */
@@ -345,19 +345,20 @@ public interface Store extends AutoCloseable {
     /**
      * The bytes of keys and values, before compression.
      *
-     * @param state of the newest versions, without tombstones
-     * @param history of all other stored versions
+     * @param state the bytes of the newest versions, without tombstones
+     * @param history the bytes of all other stored versions
      */
     record Usage(long state, long history) {}
 
     /**
      * One stored version of a key.
      *
-     * @param stamp identifies it: its commit, or the begin of its bulk load
+     * @param stamp the timestamp under which it is stored: its commit, or the start of its bulk
+     *     load
      * @param value empty for a tombstone
      * @param commit the transaction that made it visible; later than the stamp for a row of a bulk
      *     load
-     * @param keptUpTo of a tombstone from {@link Transaction#discard}; otherwise MAX
+     * @param keptUpTo the bound of a tombstone from {@link Transaction#discard}; otherwise MAX
      */
     record Version(
             Key key,
@@ -370,7 +371,7 @@ public interface Store extends AutoCloseable {
             this(key, stamp, commit, value, CommitTimestamp.MAX);
         }
 
-        /** Whether it is a tombstone that discards all versions of its key. */
+        /** Whether this version is a tombstone that discards all versions of its key. */
         public boolean keepsNothing() {
             return keptUpTo.equals(CommitTimestamp.ZERO);
         }
@@ -389,8 +390,9 @@ public interface Store extends AutoCloseable {
     }
 
     /**
-     * Reads at one timestamp for any duration. Not thread-safe. The first read in the range of
-     * another group can wait for its leader, and fail with NOT_READY.
+     * A reader that keeps its timestamp readable until it is closed. The first read in the range of
+     * another Raft group can wait for that group's leader, and fail with NOT_READY. Not
+     * thread-safe.
      */
     interface Snapshot extends Reader, AutoCloseable {
         @Override
@@ -406,7 +408,7 @@ public interface Store extends AutoCloseable {
          */
         boolean await(Duration max);
 
-        /** Ends the watch, and a wait of another thread. */
+        /** Ends the watch, and wakes a thread that waits in {@link #await}. */
         @Override
         void close();
     }
@@ -423,11 +425,11 @@ public interface Store extends AutoCloseable {
 
     /** The outcome of an asynchronous transaction. */
     sealed interface AsyncOutcome<T extends @Nullable Object> {
-        /** See {@link Outcome.Committed}. */
+        /** The transaction has committed, as in {@link Outcome.Committed}. */
         record Committed<T extends @Nullable Object>(T value, CommitTimestamp stamp)
                 implements AsyncOutcome<T> {}
 
-        /** A conflict with a concurrent transaction. Nothing was written. */
+        /** The transaction conflicted with a concurrent transaction. Nothing was written. */
         record Refused<T extends @Nullable Object>() implements AsyncOutcome<T> {}
 
         /** The failure that {@link #transact} would throw. */
@@ -450,7 +452,7 @@ public interface Store extends AutoCloseable {
 
         CommitTimestamp stamp();
 
-        /** The committed outcome, for callers without a token. */
+        /** Returns this outcome as committed, which it always is for a caller without a token. */
         default Committed<T> committed() {
             return switch (this) {
                 case Committed<T> committed -> committed;

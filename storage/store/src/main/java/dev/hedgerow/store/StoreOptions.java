@@ -9,8 +9,7 @@ import java.util.Optional;
  * @param retention how long overwritten or deleted versions stay readable; time while the store is
  *     closed does not count
  * @param pace the interval at which the horizon advances and garbage collection can start
- * @param loadPartBytes the size of the sort buffer of a bulk load, which uses two and a half of
- *     them
+ * @param loadPartBytes the size of a sort buffer; a bulk load needs 2.5 times this size
  * @param memory caches and write buffers
  */
 public record StoreOptions(Duration retention, Duration pace, long loadPartBytes, Memory memory) {
@@ -24,7 +23,6 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
     public record Memory(long storage, long recent) {
         public static final long STORAGE_MIN = 16L << 20;
 
-        /** 96 MiB for the storage, 16 MiB for rows. */
         public static final Memory DEFAULT = new Memory(96L << 20, 16L << 20);
 
         public Memory {
@@ -36,8 +34,8 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
     }
 
     /**
-     * The retention of a cluster, which overrides the option. It is a row, so it does not depend on
-     * which member leads.
+     * The retention of a cluster, which overrides the option. The retention is a row, so it does
+     * not depend on which member leads.
      */
     public static final class SharedRetention {
 
@@ -54,7 +52,6 @@ public record StoreOptions(Duration retention, Duration pace, long loadPartBytes
         }
     }
 
-    /** A retention of one week. The horizon advances every five minutes. */
     public static final StoreOptions DEFAULT =
             new StoreOptions(Duration.ofDays(7), Duration.ofMinutes(5), 32L << 20, Memory.DEFAULT);
 

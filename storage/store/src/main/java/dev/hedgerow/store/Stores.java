@@ -10,21 +10,21 @@ import dev.hedgerow.store.storage.RocksStorage;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
-/** Opens a store in a folder, or on another {@link Storage}. */
+/** Opens a store in a directory, or on another {@link Storage}. */
 public final class Stores {
     private Stores() {}
 
     /**
-     * Unpacks the native library of the storage into a folder that later starts use again. Without
-     * this call, each start unpacks it into a temporary file. It must be called before all other
-     * methods of the store.
+     * Unpacks the native library of RocksDB into a directory that later starts reuse. Without this
+     * call, each start unpacks the library into a temporary file. Call it before any store is
+     * opened.
      */
     public static void loadLibrary(Path folder) {
         RocksLibrary.load(folder);
     }
 
     /**
-     * Opens the embedded store in a folder, which is created if it does not exist.
+     * Opens the embedded store in a directory, which is created if it does not exist.
      *
      * @throws dev.hedgerow.kernel.HedgerowException LOCKED if another process has opened it,
      *     CORRUPT if it cannot be read, INVALID_CONFIGURATION if it has another format
@@ -33,15 +33,14 @@ public final class Stores {
         return open(folder, environment, StoreOptions.DEFAULT);
     }
 
-    /** Opens the embedded store in a folder, with options. */
     public static Store open(Path folder, Environment environment, StoreOptions options) {
         return open(folder, environment, options, () -> false);
     }
 
     /**
-     * The same for a program that must write a few rows before it can serve reads.
+     * Opens the embedded store for a program that must write a few rows before it can serve reads.
      *
-     * @param isStarting while it holds, commits may use the space that a full disk has in reserve
+     * @param isStarting while it returns true, commits may use the reserve of a full disk
      */
     public static Store open(
             Path folder,
@@ -64,9 +63,9 @@ public final class Stores {
     }
 
     /**
-     * Opens the store on a node of a cluster. It answers when the cluster has a leader.
+     * Opens the store of a cluster member. The store answers once the cluster has a leader.
      *
-     * @param groups of the cluster, whose logs are not started
+     * @param groups the Raft groups of the cluster, whose logs must not be started yet
      */
     public static Store open(
             Path folder, Environment environment, StoreOptions options, RaftGroups groups) {
@@ -90,12 +89,11 @@ public final class Stores {
         return ReplicaStore.member(storage, environment, options, groups);
     }
 
-    /** Opens the embedded store on a storage, which closes with it. */
+    /** Opens the embedded store on a storage. Closing the store closes the storage. */
     public static Store open(Storage storage, Environment environment) {
         return open(storage, environment, StoreOptions.DEFAULT);
     }
 
-    /** Opens the embedded store on a storage, which closes with it, with options. */
     public static Store open(Storage storage, Environment environment, StoreOptions options) {
         try {
             return ReplicaStore.local(storage, environment, options);

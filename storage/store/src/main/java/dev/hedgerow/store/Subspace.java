@@ -2,7 +2,7 @@ package dev.hedgerow.store;
 
 /**
  * A part of the key space that one layer owns. Its number is part of the stored format and is never
- * used again.
+ * reused.
  *
  * @param number 1 to 65,535; those below 16 belong to the store
  * @param name the owning layer, for messages

@@ -18,19 +18,19 @@ import java.util.function.ToLongFunction;
  */
 public interface Transaction extends Reader {
     /**
-     * A reader of a key range at an earlier timestamp. Its reads never cause a conflict.
+     * Returns a reader of a key range at an earlier timestamp. Its reads never cause a conflict.
      *
      * @throws dev.hedgerow.kernel.HedgerowException INVALID_REQUEST if {@code at} is after {@link
      *     #stamp()}, HISTORY_GONE if the timestamp is no longer readable
      */
     Reader asOf(KeyRange keys, CommitTimestamp at);
 
-    /** {@link #asOf(KeyRange, CommitTimestamp)} of all keys. */
+    /** Returns a reader of all keys at an earlier timestamp. */
     default Reader asOf(CommitTimestamp at) {
         return asOf(KeyRange.ALL, at);
     }
 
-    /** Reads like this transaction, with its own writes, but never causes a conflict. */
+    /** Returns a reader that sees this transaction's writes, but adds nothing to its read set. */
     Reader snapshot();
 
     void put(Key key, byte[] value);
@@ -40,21 +40,19 @@ public interface Transaction extends Reader {
     }
 
     /**
-     * Writes a key or value with a {@link Tuple#COMMIT_STAMP}. Needs no read and causes no
-     * conflict.
+     * Writes a key or value with a {@link Tuple#COMMIT_STAMP}. This blind write causes no conflict.
      */
     void putVersionstamped(Subspace subspace, Tuple key, Tuple value);
 
     void delete(Key key);
 
     /**
-     * Deletes a key, and gives up its versions after a timestamp, whatever the retention and the
-     * protections are. Garbage collection removes them once no snapshot of all keys from before
-     * this commit is open, and refuses such snapshots from then on. A snapshot of a range does not
-     * keep them, so the caller must make sure that no later reader asks for the key at those
-     * timestamps.
+     * Deletes a key, and discards its versions after a timestamp, regardless of retention and
+     * protections. Garbage collection removes them once no snapshot of all keys from before this
+     * commit is open, and refuses such snapshots from then on. A snapshot of a range does not keep
+     * them, so the caller must make sure that no later reader asks for the key at those timestamps.
      *
-     * @param keptUpTo ZERO to give up all versions
+     * @param keptUpTo ZERO to discard all versions
      */
     void discard(Key key, CommitTimestamp keptUpTo);
 
@@ -69,8 +67,8 @@ public interface Transaction extends Reader {
     void erase(Key key, CommitTimestamp upTo);
 
     /**
-     * Replaces a version, if it still exists, for all snapshots that see it. Otherwise like {@link
-     * #erase}.
+     * Replaces a version, if it still exists, for all snapshots that see it. The restrictions of
+     * {@link #erase} apply.
      *
      * @param next the key and timestamp of the version with its new value
      */
@@ -80,9 +78,9 @@ public interface Transaction extends Reader {
     void add(Key key, long delta);
 
     /**
-     * {@link #add(Key, long)} with a limit: if the counter would be above it, the function runs
-     * again, as after a conflict. The function must check the counter itself, in {@link
-     * #snapshot()}, because nothing else ends the repetition.
+     * Adds to a counter up to a limit. If the sum would exceed the limit, the function runs again,
+     * as after a conflict. The function must check the counter itself, in {@link #snapshot()}, or
+     * it is retried until its attempts are used up.
      */
     void add(Key key, long delta, long limit);
 
@@ -92,19 +90,19 @@ public interface Transaction extends Reader {
     /** Lowers a counter to at most this value. A missing counter gets the value. */
     void min(Key key, long value);
 
-    /** The commit fails if another transaction changes the range. */
+    /** Adds the range to the read set: the commit fails if another transaction changes it. */
     void addReadConflict(KeyRange range);
 
-    /** The commit fails if another transaction changes the key, as after a read. */
+    /** Adds the key to the read set: the commit fails if another transaction changes it. */
     void addReadConflict(Key key);
 
-    /** Concurrent transactions that have read the range fail. */
+    /** Adds the key to the write set, so that concurrent transactions that have read it fail. */
     void addWriteConflict(Key key);
 
     /**
      * Keeps a key range readable at a timestamp, from this commit until {@link #unprotect}, for
-     * example the fork point of a branch, a tag or a backup. Timestamps between it and the
-     * retention are not protected. A name protects one timestamp; a later call replaces it.
+     * example the fork point of a branch, a tag or a backup. Timestamps between this one and the
+     * horizon are not protected. A name protects one timestamp; a later call replaces it.
      *
      * @param name a key of the caller, for example that of the branch; nothing is stored there
      * @throws dev.hedgerow.kernel.HedgerowException HISTORY_GONE if the timestamp is no longer
@@ -126,7 +124,7 @@ public interface Transaction extends Reader {
      */
     void publish(BulkLoad load);
 
-    /** The result that a repeated request with the same idempotency token gets. */
+    /** Sets the result that a repeated request with the same idempotency token gets. */
     void setIdempotentResult(byte[] receipt);
 
     Deadline deadline();
@@ -146,14 +144,14 @@ public interface Transaction extends Reader {
     }
 
     /**
-     * A stored counter of other rows, for example of the graphs on a volume. Transactions that
-     * change the number do not conflict, even if it has a limit.
+     * A stored count of other rows. Transactions that change the number do not conflict, even if it
+     * has a limit.
      *
      * <p>Every transaction that changes the rows calls {@link #add} first. The first call
      * calculates the number, so a store from before the counter needs no conversion.
      *
-     * @param key of the counter
-     * @param calculation of the number from the rows
+     * @param key the key of the counter
+     * @param calculation counts the rows
      */
     record RowCounter(Key key, ToLongFunction<Reader> calculation) {
         /** The number at the reader's timestamp. */
@@ -176,7 +174,7 @@ public interface Transaction extends Reader {
                 tx.add(key, delta, limit);
                 return;
             }
-            // a read that conflicts, so that only one transaction begins the counter
+            // This read can conflict, so only one transaction creates the counter.
             Optional<Entry> none = tx.get(key);
             long before =
                     none.map(Transaction::counter).orElseGet(() -> calculation.applyAsLong(tx));

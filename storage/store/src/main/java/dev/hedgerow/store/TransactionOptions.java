@@ -37,12 +37,13 @@ public record TransactionOptions(
     }
 
     /**
-     * For a function whose outcome depends only on reads that the commit checks: {@code get},
-     * {@code scan} and {@code addReadConflict}, but not {@code snapshot}, {@code asOf} and {@code
-     * stamp}.
+     * Declares that the function's outcome depends only on reads that the commit checks: {@code
+     * get}, {@code scan} and {@code addReadConflict}, but not {@code snapshot}, {@code asOf} and
+     * {@code stamp}.
      *
-     * <p>In a cluster its first attempt saves a request to the leader: it uses what this node has
-     * applied, which can be some milliseconds old. The attempt counts only if it is committed.
+     * <p>In a cluster the first attempt saves a request to the leader: the attempt reads what this
+     * node has applied, which can be some milliseconds old. The attempt counts only if it is
+     * committed.
      */
     public TransactionOptions withCheckedReads() {
         return new TransactionOptions(timeout, attempts, token, true);

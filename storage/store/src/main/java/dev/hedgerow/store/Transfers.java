@@ -13,19 +13,19 @@ import java.util.function.Predicate;
  * transaction, so it goes through the log, and the caller can fence it with a row of its own.
  *
  * <p>An extent is open, <em>sealed</em> (writes fail with MOVED), or <em>hidden</em> (reads too).
- * Only a hidden one can be imported into and dropped.
+ * Only a hidden extent can be imported into and dropped.
  */
 public interface Transfers {
     /**
-     * The keys of one object. The ranges are disjoint.
+     * The keys of one object, in disjoint ranges.
      *
-     * @param scope travels with all versions, and with the idempotency tokens whose home it
+     * @param scope is copied with all versions, and with the idempotency tokens whose home it
      *     contains
-     * @param rows travel with their newest versions
-     * @param guarded do not travel, but are sealed too
+     * @param rows are copied with their newest versions only
+     * @param guarded are not copied, but are sealed too
      */
     record Extent(KeyRange scope, List<KeyRange> rows, List<KeyRange> guarded) {
-        /** All ranges that travel. */
+        /** All ranges that are copied. */
         public List<KeyRange> ranges() {
             var all = new ArrayList<>(List.of(scope, IdempotencyTokens.withHomeIn(scope)));
             all.addAll(rows);
@@ -52,20 +52,19 @@ public interface Transfers {
     Export export(List<Extent> extents);
 
     /**
-     * Rejects all later commits in the extent, and signals its watches. The commit fails with
+     * Rejects all later commits in the extent, and signals its watches. The transaction fails with
      * LOCKED during a bulk load there.
      */
     void seal(Transaction tx, Extent extent);
 
-    /** Ends a seal. */
     void unseal(Transaction tx, Extent extent);
 
-    /** Whether a scope is hidden, as of the last entry that this node has applied. Reads no row. */
+    /** Whether a scope is hidden as of this node's last applied entry. The call reads no row. */
     boolean isHidden(KeyRange scope);
 
     /**
-     * Whether a scope was fenced after an open snapshot. {@link Store.Versions#scan} can have
-     * missed versions then.
+     * Whether a scope was sealed or hidden after the timestamp of an open snapshot. If so, {@link
+     * Store.Versions#scan} may have missed versions.
      */
     boolean wasFenced(KeyRange scope, CommitTimestamp since);
 
@@ -74,7 +73,9 @@ public interface Transfers {
      */
     void hide(Transaction tx, Extent extent);
 
-    /** Retention, horizon and protections, for {@link #open}. To be read after the last pass. */
+    /**
+     * Encodes retention, horizon and protections for {@link #open}. Call it after the last pass.
+     */
     byte[] history(Reader reader, Extent extent);
 
     /**
@@ -85,7 +86,7 @@ public interface Transfers {
      */
     void store(List<Extent> extents, byte[] page, Predicate<Transaction> guard);
 
-    /** Makes the timestamps of all later snapshots and commits greater than this one. */
+    /** Makes the timestamps of all later snapshots and commits greater than {@code floor}. */
     void raise(CommitTimestamp floor);
 
     /** Opens a hidden extent after an import. */
@@ -97,14 +98,14 @@ public interface Transfers {
     /** A removal in many transactions. Not thread-safe. */
     interface Drop {
         /**
-         * Continues after its last transaction. A new scan would step over RocksDB's deletion
-         * markers of all earlier ones.
+         * Removes the versions, and resumes after the last transaction of an earlier call. A new
+         * scan would have to step over RocksDB's tombstones of all earlier transactions.
          *
          * @param guard joins each transaction, and throws to stop
          */
         void run(Consumer<Transaction> guard);
     }
 
-    /** Removes the last rows about a dropped extent. Its keys are ordinary ones again. */
+    /** Removes the last metadata of a dropped extent, so that its keys can be used again. */
     void forget(Transaction tx, Extent extent);
 }

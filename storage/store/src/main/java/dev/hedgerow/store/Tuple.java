@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A list of typed values with an order-preserving, self-delimiting encoding. Encoded tuples sort,
- * as unsigned bytes, like the tuples element by element, and the encoding of a tuple is never a
- * prefix of another element of a longer one.
+ * as unsigned bytes, in the order of their elements, and a tuple sorts before the tuples that
+ * extend it.
  *
  * <p>Elements: null, Boolean, {@code byte[]}, String, Long (and Integer), BigInteger, Double, UUID,
- * CommitTimestamp, a nested Tuple, and {@link #COMMIT_STAMP}, the place of the transaction's own
+ * CommitTimestamp, a nested Tuple, and {@link #COMMIT_STAMP}, the placeholder for the commit
  * timestamp. Types sort by their tags; see {@link TupleEncoder}.
  */
 public final class Tuple implements Comparable<Tuple> {
     /**
-     * Stands for the timestamp of the transaction, which the commit fills in. Only for
-     * versionstamped keys and values.
+     * A placeholder for the commit timestamp, which the commit fills in. Only versionstamped keys
+     * and values may contain it.
      */
     public static final Object COMMIT_STAMP = CommitStamp.HERE;
 
@@ -33,7 +33,7 @@ public final class Tuple implements Comparable<Tuple> {
         this.elements = elements;
     }
 
-    /** A tuple with these elements. Fails for a type that is not listed above. */
+    /** Returns a tuple of these elements, or throws for a type that the class does not list. */
     public static Tuple of(@Nullable Object... elements) {
         return elements.length == 0
                 ? EMPTY
@@ -44,15 +44,14 @@ public final class Tuple implements Comparable<Tuple> {
         return normal(elements.toArray());
     }
 
-    /**
-     * The value of a record: a format number, then the fields. {@link Reader.Entry#record} reads
-     * it.
-     */
+    /** Returns a format number followed by the fields, which {@link Reader.Entry#record} reads. */
     public static Tuple record(List<? extends @Nullable Object> fields) {
         return of(RECORD_FORMAT).with(ofAll(fields));
     }
 
-    /** The fields of a record. Fails with an {@link IllegalStateException} for another format. */
+    /**
+     * Returns the fields of a record, or throws {@link IllegalStateException} for another format.
+     */
     Tuple fields() {
         if (number(0) != RECORD_FORMAT) {
             throw new IllegalStateException("format " + number(0));
@@ -60,7 +59,7 @@ public final class Tuple implements Comparable<Tuple> {
         return from(1);
     }
 
-    /** A tuple that takes over the array. */
+    /** Normalizes the elements in place, and returns a tuple that owns the array. */
     private static Tuple normal(@Nullable Object[] own) {
         for (int i = 0; i < own.length; i++) {
             own[i] = normal(own[i]);
@@ -82,7 +81,6 @@ public final class Tuple implements Comparable<Tuple> {
         };
     }
 
-    /** This tuple with further elements. */
     public Tuple with(@Nullable Object... more) {
         return with(of(more));
     }
@@ -142,12 +140,12 @@ public final class Tuple implements Comparable<Tuple> {
         return type.cast(element);
     }
 
-    /** The elements from the given one on. */
+    /** Returns the elements from this index on. */
     public Tuple from(int index) {
         return index == 0 ? this : new Tuple(Arrays.copyOfRange(elements, index, elements.length));
     }
 
-    /** The order-preserving encoding. Fails if the tuple has a {@link #COMMIT_STAMP}. */
+    /** Returns the encoding, or throws if the tuple has a {@link #COMMIT_STAMP}. */
     public byte[] encode() {
         var encoder = new TupleEncoder();
         encoder.tuple(this);

@@ -3,8 +3,8 @@ package dev.hedgerow.store;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates over the elements of encoded tuples without objects for small values. An element of
- * another type than the requested one is {@code CORRUPT}.
+ * Iterates over the elements of encoded tuples without boxing them. Reading an element as the wrong
+ * type fails with {@code CORRUPT}.
  */
 public final class TupleCursor {
     private static final byte[] NOTHING = {};
@@ -29,7 +29,6 @@ public final class TupleCursor {
         return decoder.at();
     }
 
-    /** Skips the next elements. */
     public void skip(int elements) {
         for (int i = 0; i < elements; i++) {
             decoder.skip(decoder.next());
@@ -62,18 +61,15 @@ public final class TupleCursor {
         }
     }
 
-    /** The next element, a Long. */
     public long number() {
         return decoder.number(decoder.next());
     }
 
-    /** The next element, a Double. */
     public double real() {
         expect(TupleEncoder.DOUBLE, "a double");
         return decoder.real();
     }
 
-    /** The next element, a Boolean. */
     public boolean bool() {
         byte tag = decoder.next();
         if (tag != TupleEncoder.TRUE && tag != TupleEncoder.FALSE) {
@@ -82,7 +78,7 @@ public final class TupleCursor {
         return tag == TupleEncoder.TRUE;
     }
 
-    /** Reads the next element, a String; {@link #textBytes} and the following methods return it. */
+    /** Reads a string, which {@link #textBytes} and the two text offsets then locate. */
     public void text() {
         expect(TupleEncoder.STRING, "a string");
         textFrom = decoder.at();
@@ -97,7 +93,7 @@ public final class TupleCursor {
         decoder.advance(1);
     }
 
-    /** The array with the UTF-8 bytes of the last text; must not be modified. */
+    /** The array with the UTF-8 bytes of the last string, which the caller must not modify. */
     public byte[] textBytes() {
         return text;
     }
@@ -110,7 +106,6 @@ public final class TupleCursor {
         return textTo;
     }
 
-    /** The next element of any type. */
     public @Nullable Object element() {
         return decoder.element(decoder.next());
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decodes the encoding of {@link TupleEncoder}. Anything else is {@link Failure#CORRUPT}. */
 final class TupleDecoder {
-    /** The initial number of elements. */
+    /** The initial capacity for the elements of a tuple. */
     private static final int SOME = 4;
 
     private byte[] in;
@@ -148,7 +148,7 @@ final class TupleDecoder {
         return escaped ? unescaped(begin, end) : Arrays.copyOfRange(in, begin, end);
     }
 
-    /** Moves to the 00 at the end of a text or byte array. Returns whether it has escaped zeros. */
+    /** Moves to the 00 that ends a string or byte array. Returns whether it has escaped zeros. */
     boolean findEnd() {
         boolean escaped = false;
         for (int i = at; i < limit; i++) {
@@ -194,7 +194,7 @@ final class TupleDecoder {
         return Double.longBitsToDouble(bits < 0 ? bits ^ Long.MIN_VALUE : ~bits);
     }
 
-    /** The size of an integer of at most eight bytes. */
+    /** The number of bytes after the tag of an integer of at most eight bytes. */
     private static int size(byte tag) {
         int bytes = Math.abs(tag - TupleEncoder.ZERO);
         if (bytes > 8) {

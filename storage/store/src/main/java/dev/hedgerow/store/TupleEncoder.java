@@ -186,8 +186,8 @@ public final class TupleEncoder {
     }
 
     /**
-     * The first zero byte of a range, or its end. Tests 8 at a time (Warren, "Hacker's Delight",
-     * 6-1).
+     * Returns the offset of the first zero byte in a range, or the end of the range. The loop tests
+     * eight bytes at a time (Warren, "Hacker's Delight", 6-1).
      */
     static int zero(byte[] bytes, int from, int to) {
         int at = from;

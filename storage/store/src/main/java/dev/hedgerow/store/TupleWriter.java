@@ -4,7 +4,6 @@ package dev.hedgerow.store;
 public final class TupleWriter {
     private final TupleEncoder out = new TupleEncoder();
 
-    /** The number of written bytes. */
     public int length() {
         return out.length();
     }
@@ -18,17 +17,14 @@ public final class TupleWriter {
         out.endNested();
     }
 
-    /** Appends the elements of the tuple. */
     public void elements(Tuple tuple) {
         out.tuple(tuple);
     }
 
-    /** Appends encoded elements. */
     public void encoded(byte[] elements, int from, int to) {
         out.raw(elements, from, to);
     }
 
-    /** The encoded tuple. */
     public byte[] bytes() {
         return out.bytes();
     }

@@ -1,7 +1,7 @@
 package dev.hedgerow.store;
 
 /**
- * Thrown by non-blocking reads that would block: the data is not in memory, or the read would take
+ * Signals that a non-blocking read would block: the data is not in memory, or the read would take
  * too long. The caller repeats the request on a thread that can block. The exception has no message
  * and no stack trace.
  */

@@ -6,16 +6,16 @@
  * which are {@link Tuple}s in a {@link Subspace} that one layer owns. Transactions read a snapshot
  * and use optimistic concurrency control. One sequencer validates them in order against the writes
  * since their snapshots, gives each a {@link dev.hedgerow.kernel.CommitTimestamp}, and proposes all
- * waiting ones as one entry of the replicated log. With this group commit, one fsync serves many
- * transactions.
+ * waiting transactions as one entry of the replicated log. With this group commit, one fsync serves
+ * many transactions.
  *
- * <p>A {@link BulkLoad} writes rows outside the log. Its rows have the timestamp of the transaction
- * that began the load. Their kind byte says that they become visible with the transaction that
- * publishes the load. That transaction writes one row, the marker. All markers are in memory, so a
- * reader decides about a loaded row without another read. A seek by timestamp finds the right
- * version, because no other transaction writes in the ranges of the load between the two
- * timestamps. Rows without a marker are never visible and are deleted. So a crash can happen at any
- * point of a load.
+ * <p>A {@link BulkLoad} ingests sorted files instead of writing its rows in a transaction. Its rows
+ * have the timestamp of the transaction that began the load. Their kind byte says that they become
+ * visible with the transaction that publishes the load. That transaction writes one row, the
+ * marker. All markers are in memory, so a reader decides about a loaded row without another read. A
+ * seek by timestamp finds the right version, because no other transaction writes in the ranges of
+ * the load between the two timestamps. Rows without a marker are never visible and are deleted. So
+ * a crash can happen at any point of a load.
  *
  * <p>An {@link ExternalSorter} sorts the rows of bulk loads, and those of large loads and merges of
  * graphs. It keeps runs in {@link SpillFile}s.
@@ -30,7 +30,7 @@
  * scans all keys in small steps and removes the versions that no snapshot can read.
  *
  * <p>If the disk is almost full, writes are rejected while there is still space for acknowledged
- * ones. If the log itself reaches the end of the disk, its last entry is in doubt until there is
+ * writes. If the log itself reaches the end of the disk, its last entry is in doubt until there is
  * space again, and writes are rejected until then. No restart is needed. Any other failure of the
  * log stops writes until the store is opened again. A wrong checksum stops reads too.
  *
@@ -64,12 +64,13 @@
  * key. Subspaces of the store: 1 has idempotency tokens, {@code (home, token) → (timestamp, result,
  * created)}. 2 has loads, {@code (timestamp of the begin) → (timestamp of the publication or null,
  * from, to, from, to …)}. 3 has scopes, {@code (scope, from) → (to, retention in ms or null,
- * horizon)}, the horizon of other keys, {@code (oldest) → (timestamp)}, and the timestamps that it
+ * horizon)}, the horizon of other keys, {@code (oldest) → (timestamp)}, the retention of a cluster,
+ * {@code (retention) → (ms)}, the gaps of {@link LostCommits}, and the timestamps that the horizon
  * will follow, {@code (seen or tokens, nanoseconds open) → (timestamp)}. 4 has protections, {@code
  * (name, key) → (timestamp)} and {@code (moment, timestamp, key) → (from, to)}. 5 has {@code
  * (catalog) → (end, group, generation, …)}, {@code (group, number) → first voters} and {@code
  * (timestamp bound) → (timestamp)}. 6 has transaction records, {@code (group, read timestamp,
- * random, random) → nothing}.
+ * random, random) → nothing}. 7 has the fences of {@link Transfers}.
  */
 @NullMarked
 package dev.hedgerow.store;

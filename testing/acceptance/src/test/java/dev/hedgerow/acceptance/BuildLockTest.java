@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {"flock", "perl"})
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class BuildLockTest {
-    private static final String PROGRAMS = "bash cat dirname find mkdir mv nice rm tee touch grep perl";
+    private static final String PROGRAMS =
+            "bash cat dirname find mkdir mv nice rm tee touch grep perl";
     private static final String MAVEN =
             """
             [[ $2 != --version ]] || exec cat <<<'Maven 3.9.0'

@@ -28,9 +28,7 @@ final class ImageTest {
     private PackagedNode node() {
         var node =
                 new PackagedNode(
-                        PackagedNode.distribution(),
-                        folder.resolve("data"),
-                        Environment.system());
+                        PackagedNode.distribution(), folder.resolve("data"), Environment.system());
         node.set("HEDGEROW_BIND", "0.0.0.0");
         return node;
     }
