@@ -248,6 +248,7 @@ public final class GraphView implements AutoCloseable {
         return first(mapped(scan, rowMapper::edge), limit);
     }
 
+    /** The outgoing edges of a type. */
     public Iterable<Edge> outgoing(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);
         return mapped(
@@ -255,6 +256,7 @@ public final class GraphView implements AutoCloseable {
                 rowMapper::edge);
     }
 
+    /** The incoming edges of a type. */
     public Iterable<Edge> incoming(EntityKey.NodeKey node, EdgeType type) {
         NodeRef ref = keys.ref(node);
         return mapped(
