@@ -104,7 +104,8 @@ public final class Cypher {
 
     /** Loads the grammar. Otherwise the first query does, which takes about a second. */
     public void loadGrammar() {
-        var deadline = environment.clock().deadline(PREPARATION);
+        // The text is our own, and a slow machine must not end its thread with an exception.
+        var deadline = environment.clock().deadline(Duration.ofDays(1));
         var _ =
                 CypherParser.parse(
                         TYPICAL, new Budget(environment.clock(), deadline, Long.MAX_VALUE));

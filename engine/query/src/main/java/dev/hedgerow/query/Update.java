@@ -122,19 +122,26 @@ final class Update {
 
     /** Returns the query with its parameters, to which an idempotency key is bound. */
     private String text() {
-        var parameters = new TreeMap<String, @Nullable Object>();
-        call.request()
-                .parameters()
-                .forEach((name, value) -> parameters.put(name, printable(value)));
-        return call.request().text() + "\n" + parameters;
+        return call.request().text() + "\n" + printable(call.request().parameters());
     }
 
-    /** Replaces blobs by their content, because {@code toString} prints only their length. */
+    /** Converts a value so that only equal values of equal types print the same. */
     private static @Nullable Object printable(@Nullable Object value) {
         return switch (value) {
-            case Blob blob -> Values.toJson(blob, false);
+            case null -> null;
+            case Long _, Double _, Boolean _ -> value;
+            case Blob blob -> "blob" + printable(Values.toJson(blob, false));
             case List<?> list -> list.stream().<@Nullable Object>map(Update::printable).toList();
-            case null, default -> value;
+            case Map<?, ?> map -> {
+                var sorted = new TreeMap<String, @Nullable Object>();
+                map.forEach((name, each) ->
+                        sorted.put(String.valueOf(printable(name)), printable(each)));
+                yield sorted;
+            }
+            default -> {
+                String text = value.toString();
+                yield value.getClass().getSimpleName() + text.length() + ":" + text;
+            }
         };
     }
 

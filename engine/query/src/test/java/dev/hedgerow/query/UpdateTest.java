@@ -20,10 +20,12 @@ import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.operations.Operations;
+import dev.hedgerow.schema.Blob;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -321,6 +324,38 @@ final class UpdateTest {
                                         ViewAddress.MAIN,
                                         "CREATE (:Person {id: 4})",
                                         Optional.of("key")));
+    }
+
+    @Test
+    void keyIsNotReplayedForParametersThatOnlyPrintAlike() {
+        var pairs =
+                List.<List<Object>>of(
+                        List.of(1L, "1"),
+                        List.of(List.of("a", "b"), List.of("a, b")),
+                        List.of(LocalDate.EPOCH, LocalDate.EPOCH.toString()),
+                        List.of(
+                                Map.of("b", new Blob(new byte[] {1})),
+                                Map.of("b", new Blob(new byte[] {2}))));
+        for (List<Object> pair : pairs) {
+            var key =
+                    new IdempotencyKey("key" + pairs.indexOf(pair), environment.clock().instant());
+            Function<Object, QueryAnswer> send =
+                    value ->
+                            QueryFixture.autoCommit(
+                                    queries,
+                                    graph,
+                                    ViewAddress.MAIN,
+                                    new QueryRequest(
+                                            "CREATE (:Note {text: toString($p IS NULL)})",
+                                            Map.of("p", value),
+                                            Optional.empty(),
+                                            QueryRequest.Limits.INTERACTIVE),
+                                    _ -> new WriteAccess.Author("ann", "", Optional.of(key)));
+
+            assertThat(send.apply(pair.getFirst()).commit())
+                    .isEqualTo(send.apply(pair.getFirst()).commit());
+            var _ = QueryFixture.refused(Failure.TOKEN_REUSED, () -> send.apply(pair.getLast()));
+        }
     }
 
     /** Ten thousand nodes are more than one transaction can hold here. */

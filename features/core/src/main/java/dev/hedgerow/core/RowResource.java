@@ -48,6 +48,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Writes, reads and compares the rows of a graph in the store, without Cypher. */
 public final class RowResource {
@@ -115,7 +116,8 @@ public final class RowResource {
         WriteOutcome.Committed committed =
                 authorizer
                         .guard(principal, graph, branch)
-                        .around(() -> write(principal, graph, branch, changes, key, requests))
+                        .around(() ->
+                                write(principal, graph, branch, changes, body.ops(), key, requests))
                         .orThrow();
         WriteResult result = RowViews.written(graph, branch, committed);
         return body.wanted().filter("diff"::equals).isPresent()
@@ -129,13 +131,15 @@ public final class RowResource {
             Graph graph,
             String branch,
             List<RowChange> changes,
+            List<?> ops,
             Optional<IdempotencyKey> key,
             Function<List<Row>, WriteRequest> requests) {
 
         boolean searches = changes.stream().anyMatch(RowChange.MatchingRows.class::isInstance);
         Supplier<WriteAttempt<WriteOutcome>> attempts;
         if (searches) {
-            String text = changes.toString();
+            // JSON tells 1 from "1", which toString does not.
+            String text = JsonMapper.shared().writeValueAsString(ops);
             Optional<WriteOutcome.Committed> earlier =
                     key.flatMap(each -> graph.replay(each, branch, text));
             if (earlier.isPresent()) {

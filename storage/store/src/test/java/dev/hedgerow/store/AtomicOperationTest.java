@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.store.Transaction.RowCounter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,20 +103,9 @@ final class AtomicOperationTest {
     @EveryStore
     void concurrentWritersFillACounterUpToItsLimitAndNotFurther(StoreKind kind)
             throws InterruptedException {
-        var counter =
-                new RowCounter(
-                        SPACE.key("rows"),
-                        reader ->
-                                reader.scan(
-                                                KeyRange.below(SPACE, Tuple.of("row")),
-                                                1_000,
-                                                Reader.Direction.ASCENDING)
-                                        .size());
+        Key counter = SPACE.key("rows");
         try (var place = kind.place();
                 var store = place.open()) {
-            // rows from before the counter
-            put(store, SPACE.key("row", "a"), "1");
-            put(store, SPACE.key("row", "b"), "1");
             var threads = new ArrayList<Thread>();
             for (int writer = 1; writer <= 8; writer++) {
                 int number = writer;
@@ -129,21 +117,27 @@ final class AtomicOperationTest {
             for (Thread thread : threads) {
                 thread.join();
             }
+
             try (var now = store.snapshot()) {
-                assertThat(counter.read(now)).isEqualTo(60);
-                assertThat(counter.calculation().applyAsLong(now)).isEqualTo(60);
+                assertThat(now.get(counter).map(Transaction::counter)).contains(60L);
+                assertThat(
+                                now.scan(
+                                        KeyRange.below(SPACE, Tuple.of("row")),
+                                        1_000,
+                                        Reader.Direction.ASCENDING))
+                        .hasSize(60);
             }
         }
     }
 
-    private static void fill(Store store, RowCounter counter, int writer) {
+    private static void fill(Store store, Key counter, int writer) {
         for (int i = 0; i < 20; i++) {
             Key row = SPACE.key("row", writer, i);
             store.transact(tx -> {
-                boolean hasRoom = counter.read(tx.snapshot()) < 60;
+                boolean hasRoom =
+                        tx.snapshot().get(counter).map(Transaction::counter).orElse(0L) < 60;
                 if (hasRoom) {
-                    counter.add(tx, 0, 60);
-                    counter.add(tx, 1);
+                    tx.add(counter, 1, 60);
                     tx.put(row, new byte[0]);
                 }
                 return hasRoom;

@@ -134,8 +134,7 @@ public final class RocksStorage implements Storage {
             throw opening(e, folder);
         } catch (IOException e) {
             closeOptions(taken);
-            throw HedgerowException.causedBy(
-                    e, Failure.INPUT_OUTPUT, "The directory %s cannot be used".formatted(folder));
+            throw HedgerowException.ofFile(e, "The directory %s cannot be used".formatted(folder));
         } catch (HedgerowException e) {
             closeOptions(taken);
             throw e;
