@@ -3,6 +3,7 @@ package dev.hedgerow.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.SystemTier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Connections: the order of responses, limits, slow, defective and many clients, and shutdown. */
 @Timeout(300)
+@SystemTier
 final class ConnectionTest {
     private static final String PUT =
             "{'TableName':'items','Item':{'pk':{'S':'%s'},'t':{'S':'%s'}}}";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.cli.session.SavedLogin;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failure;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands for tokens, the current graph and the doctor, and exit codes. */
+@SystemTier
 class CommandsTest {
     private static final String NO_OPERATIONS = "{\"operations\": []}";
 

@@ -2,6 +2,7 @@ package dev.hedgerow.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@SystemTier
 class MainTest {
     private static final Set<String> VERBS =
             Set.of(

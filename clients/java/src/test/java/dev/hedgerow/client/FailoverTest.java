@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.api.WriteResult;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A client with the addresses of two nodes, of which the first one fails. */
 @Timeout(30)
+@SystemTier
 class FailoverTest {
     private static final String JSON = "application/json";
     private static final String EVENTS = "text/event-stream";

@@ -2,6 +2,7 @@ package dev.hedgerow.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failpoints;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.OperationId;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
+@SystemTier
 class ManyRunnersTest {
     private static final int OPERATIONS = 200;
 

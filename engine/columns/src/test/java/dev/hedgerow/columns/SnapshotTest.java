@@ -16,6 +16,7 @@ import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.graph.WriteRequest;
 import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Graphs that need more memory than there is, and what is left of them after a restart. */
+@SystemTier
 class SnapshotTest {
     private static final String SCHEMA =
             """

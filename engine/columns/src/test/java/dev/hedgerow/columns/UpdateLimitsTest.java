@@ -18,6 +18,7 @@ import dev.hedgerow.graph.Change;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries that change many rows of a private version check their deadline and their memory. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 class UpdateLimitsTest {
     private static final String SCHEMA =
             """

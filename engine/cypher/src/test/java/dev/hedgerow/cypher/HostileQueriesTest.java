@@ -3,6 +3,7 @@ package dev.hedgerow.cypher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Deadline;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * deadline with an answer or with an error of the closed list.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 class HostileQueriesTest {
     private static final Duration TIMEOUT = Duration.ofMillis(Long.getLong("timeout", 200));
 

@@ -2,6 +2,7 @@ package dev.hedgerow.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Statements whose changes would not fit the memory with an object for each. */
+@SystemTier
 class LargeStatementTest {
     private static final DatabaseOptions SMALL = DatabaseOptions.DEFAULT.withWorkingBytes(16 << 20);
     private static final String SUMS =

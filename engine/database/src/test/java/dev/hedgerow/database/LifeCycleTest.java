@@ -9,6 +9,7 @@ import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -174,7 +175,7 @@ final class LifeCycleTest {
 
     @Test
     @SystemTier
-    void twoHundredOpeningsLeaveNoThreadsFilesOrBytes() throws IOException {
+    void manyOpeningsLeaveNoThreadsFilesOrBytes() throws IOException {
         var alive = new AtomicInteger();
         Environment system = Environment.system();
         var options =
@@ -186,7 +187,7 @@ final class LifeCycleTest {
         }
 
         Usage early = afterOpenings(20, options, alive);
-        Usage late = afterOpenings(180, options, alive);
+        Usage late = afterOpenings(Scale.of(180, 40), options, alive);
 
         assertThat(late.threads()).isLessThanOrEqualTo(early.threads() + 10);
         assertThat(late.descriptors()).isLessThanOrEqualTo(early.descriptors() + 5);

@@ -8,7 +8,7 @@ import dev.hedgerow.cypher.tck.ClientScenario;
 import dev.hedgerow.cypher.tck.Scenario;
 import dev.hedgerow.cypher.tck.TestSuite;
 import dev.hedgerow.cypher.tck.ValueText;
-import dev.hedgerow.harness.SystemTier;
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.kernel.HedgerowException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The openCypher TCK through {@link Session}, on an open graph. */
 @Timeout(600)
-@SystemTier
+@LongTier
 final class OpenCypherEmbeddedTest {
     private static final int WITH_PROCEDURES = 50;
 

@@ -6,7 +6,9 @@ import dev.hedgerow.graph.CreateBranch;
 import dev.hedgerow.graph.Graph;
 import dev.hedgerow.graph.Graphs.CreateGraph;
 import dev.hedgerow.graph.ViewAddress;
+import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.operations.Operations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,9 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Graphs whose values are much larger than the memory of their versions. */
+@SystemTier
 final class LongValuesTest {
     private static final long BUDGET = 1 << 20;
-    private static final int STEPS = 40;
+    private static final int STEPS = Scale.of(40, 15);
     private static final String SCHEMA =
             """
             node Doc { k: I64 @key  text: String? @index  numbers: [I64]?  notes: [Json]?  title: String? }

@@ -9,6 +9,7 @@ import dev.hedgerow.files.RowSource;
 import dev.hedgerow.harness.Repository;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.ResourceAccount;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each file of {@code graphs/} has some files, and then the graph that they describe. */
 @Timeout(120)
+@SystemTier
 final class GraphFormatTest {
     private static final String GRAPH = "graph";
 

@@ -85,6 +85,7 @@ class ClusterTest extends ClusterFixture {
     }
 
     @Test
+    @LongTier
     void membersJoinAndLeaveAllGroups() throws IOException {
         Member founder = foundWithTwoGroups();
         write(founder.store(), 100);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Members change their addresses and keys. */
 @Timeout(300)
+@SystemTier
 class UpkeepTest extends ClusterFixture {
     private void await(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
@@ -88,7 +89,6 @@ class UpkeepTest extends ClusterFixture {
     }
 
     @Test
-    @SystemTier
     void replacedKeyIsRefusedAlsoOnItsOpenConnections() throws IOException {
         Member first = founder();
         Member second = join(first, "second");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.Task;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes in one process, with their logs on disk and their requests over TCP. */
+@SystemTier
 class ClusterTest {
     private static final Subspace ROWS = new Subspace(100, "rows");
     private static final int NODES = 3;
@@ -129,6 +132,7 @@ class ClusterTest {
     }
 
     @Test
+    @LongTier
     void incrementsAreCountedOnceAlthoughNodesStopAndStartAgain() {
         int clients = 4;
         int each = 150;

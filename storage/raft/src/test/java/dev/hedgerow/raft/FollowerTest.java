@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.consensus.PeerTransport;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.raft.rpc.PeerRpcType;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of a group of three. The test sends the requests of the two others. */
+@SystemTier
 final class FollowerTest {
 
     private static final int LEADER = 1;

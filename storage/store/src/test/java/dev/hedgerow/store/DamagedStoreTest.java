@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * incomplete one.
  */
 @Timeout(300)
+@SystemTier
 final class DamagedStoreTest {
     private static final Subspace SPACE = new Subspace(100, "test");
     private static final int COMMITS = 240;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.disk.Batch;
 import dev.hedgerow.disk.Storage;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A process that ends during garbage collection. */
 @Timeout(300)
+@SystemTier
 final class GarbageCollectionRestartTest {
     private static final Subspace SPACE = new Subspace(100, "test");
     private static final int KEYS = 10_000;

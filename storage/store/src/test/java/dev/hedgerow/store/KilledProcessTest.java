@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a process that writes to RocksDB, several times, at random points. */
 @Timeout(300)
+@SystemTier
 final class KilledProcessTest {
     private static final int LIVES = 5;
 

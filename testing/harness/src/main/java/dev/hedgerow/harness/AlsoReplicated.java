@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * With {@code --system} and {@code --all}, this class runs a second time with {@code
- * -Dstore=replicated}, so that {@code TestStores} opens a follower of the replicated store.
+ * With {@code --all}, this class runs a second time with {@code -Dstore=replicated}, so that {@code
+ * TestStores} opens a follower of the replicated store.
  */
 @Retention(RetentionPolicy.SOURCE)
 @Target(ElementType.TYPE)

@@ -3,8 +3,8 @@ package dev.hedgerow.neo4j;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
-import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.packagednode.PackagedNode;
 import java.io.BufferedReader;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** All three flows against a real Keycloak, with the realm of the guide. */
 @Timeout(600)
-@SystemTier
+@LongTier
 final class KeycloakTest {
     private static final String USERS =
 """

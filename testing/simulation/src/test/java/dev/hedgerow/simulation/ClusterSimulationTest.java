@@ -4,6 +4,7 @@ import static dev.hedgerow.simulation.SimulationRuns.play;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Scale;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.simulation.lease.LeaseScenario;
 import dev.hedgerow.simulation.store.ClusterScenario;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs seeds of the lease and of the replicated store. */
 @Timeout(600)
+@SystemTier
 final class ClusterSimulationTest {
     private static final int STORE_SEEDS = Scale.of(20, 10);
 

@@ -22,6 +22,7 @@ import dev.hedgerow.graph.StoreKind;
 import dev.hedgerow.graph.TestGraph;
 import dev.hedgerow.graph.ViewAddress;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Merges that use a bulk load. In this test even small ones do. */
+@SystemTier
 class LargeMergeTest {
     private static final MergeRequest TO_MAIN = MergeRequest.of("dev", Branch.MAIN, "ann");
     private static final MergeRequest TO_DEV = MergeRequest.of(Branch.MAIN, "dev", "ann");

@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Refusals say what to do, and the past of rights and approvals can be read. */
 @Timeout(240)
+@SystemTier
 final class AccessAdviceTest {
     private static ForgedProvider provider;
     private static LiveServer server;

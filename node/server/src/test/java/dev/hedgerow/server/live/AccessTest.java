@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.dynamodb.ApiAction;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.Limits;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Authentication, limits for requests, and access to the objects of others. */
 @Timeout(300)
+@SystemTier
 class AccessTest {
     private static final Quotas QUOTAS =
             new Quotas(new Quotas.Quota(8, 6, 20, 90), new Quotas.Quota(6, 4, 5, 50), 0);

@@ -9,6 +9,7 @@ import dev.hedgerow.core.Core;
 import dev.hedgerow.core.Privilege;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.core.Route;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.operations.Origin;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import dev.hedgerow.server.rest.RestContext;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The audit log has what the routes declare, and says who has done what. */
 @Timeout(240)
+@SystemTier
 final class AuditTest {
     private final Set<String> told = new HashSet<>();
 

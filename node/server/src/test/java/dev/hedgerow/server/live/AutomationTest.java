@@ -12,6 +12,7 @@ import dev.hedgerow.files.JsonLines;
 import dev.hedgerow.graph.LoadRequest;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import tools.jackson.databind.JsonNode;
  * delivery.
  */
 @Timeout(300)
+@SystemTier
 final class AutomationTest {
     private static final String GRAPH = "/v1/graphs/towns";
     private static final String MARKER = "kQ7x2-marker";

@@ -50,6 +50,7 @@ import tools.jackson.databind.JsonNode;
  * Backups survive a wrong clock, damage is noticed, and a restored graph appears only when right.
  */
 @Timeout(120)
+@SystemTier
 final class BackupSafetyTest {
     private static final String FAILING = "hedgerow.backup.checks.failing";
 
@@ -253,7 +254,6 @@ final class BackupSafetyTest {
     }
 
     @Test
-    @SystemTier
     void clusterRestoresABackupToATime() throws IOException {
         try (var member = LiveServer.inCluster(folder.resolve("member"))) {
             member.towns("shop");

@@ -65,8 +65,17 @@ final class BoltClusterTest {
                                         .collect(Collectors.toSet())));
     }
 
+    /**
+     * Both parts share one cluster, whose start takes most of the time. The second one stops a
+     * member.
+     */
     @Test
-    void oneMemberHasTheLocksOfAGraphAndAnotherTakesOver() throws Exception {
+    void membersShareTransactionsAndLocks() throws Exception {
+        everyMemberListsAndTerminatesTheTransactionsOfAll();
+        oneMemberHasTheLocksOfAGraphAndAnotherTakesOver();
+    }
+
+    private void oneMemberHasTheLocksOfAGraphAndAnotherTakesOver() throws Exception {
         Driver routed = driver("neo4j", 0);
         int writer =
                 ports.indexOf(
@@ -99,8 +108,7 @@ final class BoltClusterTest {
     }
 
     /** More statements wait than the members have requests in flight to each other. */
-    @Test
-    void everyMemberListsAndTerminatesTheTransactionsOfAll() {
+    private void everyMemberListsAndTerminatesTheTransactionsOfAll() {
         List<Driver> direct = List.of(driver("bolt", 0), driver("bolt", 1), driver("bolt", 2));
         rows(direct.getFirst(), "CREATE DATABASE other");
         String writers =

@@ -14,6 +14,7 @@ import dev.hedgerow.bolt.packstream.PackStreamWriter;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.Limits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * no lock and no memory, and others continue.
  */
 @Timeout(120)
+@SystemTier
 final class BoltHostileClientsTest {
     private static final int REQUESTS = 4;
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -3,6 +3,7 @@ package dev.hedgerow.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.Limits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * open reads when it closes, so a successful close shows that there are none.
  */
 @Timeout(300)
+@SystemTier
 class BrokenStreamsTest {
     private static final String NOTES = "node Note { @key(number) number: I64  text: String }";
     private static final int ROWS = 20_000;

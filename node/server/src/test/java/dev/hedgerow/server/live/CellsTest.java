@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.Origin;
@@ -45,6 +46,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Three cells behave as one server. */
 @Timeout(300)
+@SystemTier
 class CellsTest {
     @TempDir Path folder;
     private LiveFleet fleet;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.dynamodb.ApiResponse;
 import dev.hedgerow.harness.Eventually;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.tables.TableKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * before. Each change is repeated, because another node is late only for a moment.
  */
 @Timeout(120)
+@SystemTier
 final class ClusterCachesTest {
     private static final int NODES = 3;
     private static final int ROUNDS = 20;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands and options that no page runs, against a real node. */
 @Timeout(120)
+@SystemTier
 final class CommandLineTest {
     private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
 
@@ -163,7 +164,6 @@ final class CommandLineTest {
     }
 
     @Test
-    @SystemTier
     void commandsOfGraphsWork() throws IOException {
         write("towns.csv.gz", "code,people\nA,1\nB,2\n");
         write("rows.jsonl", "{\"type\": \"Town\", \"data\": {\"code\": \"C\"}}\n");
@@ -220,7 +220,6 @@ final class CommandLineTest {
     }
 
     @Test
-    @SystemTier
     void commandsOfBranchesReviewsAndReleasesWork() throws IOException {
         write("b.gq", "query add($c: String) { insert Town { code: $c } }");
         script(
@@ -276,7 +275,6 @@ final class CommandLineTest {
     }
 
     @Test
-    @SystemTier
     void commandsOfTokensTablesSourcesAndTheFleetWork() throws IOException {
         server.post(
                 "/v1/tables/CreateTable",

@@ -9,6 +9,7 @@ import dev.hedgerow.cli.terminal.Terminal;
 import dev.hedgerow.core.Quotas;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.Limits;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.ByteArrayInputStream;
@@ -41,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tokens, agents and providers get no more than their people, and cannot crowd out others. */
 @Timeout(240)
+@SystemTier
 final class DelegationTest {
     private static ForgedProvider provider;
     private static LiveServer server;

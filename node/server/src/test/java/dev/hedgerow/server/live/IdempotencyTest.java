@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.machines.Provider;
@@ -24,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Every write with an idempotency key happens once, and a repetition gets the same response. */
 @Timeout(300)
+@SystemTier
 class IdempotencyTest {
     /** They need a user and a provider, and so have a test of their own. */
     private static final List<String> OF_USERS =

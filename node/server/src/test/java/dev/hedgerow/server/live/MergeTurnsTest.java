@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The automatic merges of agents cannot starve the merge of a person. */
 @Timeout(300)
+@SystemTier
 final class MergeTurnsTest {
     private static final String GRAPH = "/v1/graphs/g";
 
@@ -33,7 +34,6 @@ final class MergeTurnsTest {
     }
 
     @Test
-    @SystemTier
     void personGetsATurnAmongAgentsOfAnotherNode() throws Exception {
         try (var first = LiveServer.inCluster(folder.resolve("first"));
                 var second = LiveServer.joining(folder.resolve("second"), first)) {

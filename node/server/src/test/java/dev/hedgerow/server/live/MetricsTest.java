@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.neo4j.driver.GraphDatabase;
 
 /** The metrics of a node. */
 @Timeout(300)
+@SystemTier
 class MetricsTest {
     @TempDir Path folder;
 

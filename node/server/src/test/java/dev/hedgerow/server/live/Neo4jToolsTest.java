@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,6 +48,7 @@ import org.neo4j.driver.TransactionConfig;
  * connect.
  */
 @Timeout(120)
+@SystemTier
 final class Neo4jToolsTest {
     private static final String FORBIDDEN = "ClientError.Security.Forbidden";
     private static final String ITERATE =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Eventually;
 import dev.hedgerow.harness.FileSearch;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Open graphs over HTTP. */
 @Timeout(300)
+@SystemTier
 final class OpenGraphTest {
     private static final String GRAPH = "/v1/graphs/g";
     private static final String UNIQUE = "CREATE CONSTRAINT FOR (p:P) REQUIRE p.mail IS UNIQUE";

@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.HttpRoute;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +29,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Compares the OpenAPI document with the routes and with the responses of a node. */
 @Timeout(300)
+@SystemTier
 class OpenapiLiveTest {
     private static final Set<String> METHODS = Set.of("get", "post", "put", "delete", "patch");
     private static final Pattern ONLY = Pattern.compile("only: (.*)$");

@@ -5,6 +5,7 @@ import static dev.hedgerow.server.live.LiveFleet.towns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup has the key of its cell, but only one store may be that cell. */
 @Timeout(300)
+@SystemTier
 class RestoredCellTest {
     @TempDir Path folder;
     private LiveFleet fleet;

@@ -17,6 +17,7 @@ import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.core.AccessTokens;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.harness.LongTier;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.live.LiveServer.Answer;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -53,6 +54,7 @@ import org.neo4j.driver.Transaction;
 
 /** Passwords, JWTs and the browser's flow become sessions, or nothing. */
 @Timeout(240)
+@SystemTier
 final class SignInTest {
     private static final String SELF = "/v1/tokens/self";
     private static final String PASSWORD = "planted-horse-7";
@@ -530,6 +532,7 @@ final class SignInTest {
     }
 
     @Test
+    @LongTier
     void thousandWrongPasswordsAreMostlyNotHashedAndLeaveQueriesRunning() {
         server.post("/v1/graphs", Map.of("name", "g"));
         var answers = new ConcurrentLinkedQueue<String>();

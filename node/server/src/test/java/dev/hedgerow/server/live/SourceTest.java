@@ -6,6 +6,7 @@ import dev.hedgerow.bolt.BoltLimits;
 import dev.hedgerow.harness.FileSearch;
 import dev.hedgerow.harness.LongTier;
 import dev.hedgerow.harness.SeaweedFs;
+import dev.hedgerow.harness.SystemTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
  * Sources that need no other process, and how a source meets writers, checks, releases and erasure.
  */
 @Timeout(300)
+@SystemTier
 class SourceTest {
     private static final String ALL = "MATCH (i:Item) RETURN i.id, i.n ORDER BY i.id";
 

@@ -7,6 +7,7 @@ import dev.hedgerow.client.Address;
 import dev.hedgerow.client.ClientException;
 import dev.hedgerow.client.HedgerowClient;
 import dev.hedgerow.client.TrustedCertificates;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.server.dynamodb.DynamoDbEndpoint;
 import dev.hedgerow.server.node.NodeConfiguration;
 import dev.hedgerow.server.node.NodeConfiguration.CertificateFiles;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** REST and the DynamoDB API over TLS, as clients with different knowledge see them. */
+@SystemTier
 final class TlsTest {
     private static final List<Path> NONE = List.of();
 

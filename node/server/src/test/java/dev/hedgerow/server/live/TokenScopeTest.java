@@ -2,6 +2,7 @@ package dev.hedgerow.server.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.http.HttpRoute;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The scope of a token: its effect on every route. */
 @Timeout(300)
+@SystemTier
 class TokenScopeTest {
     @TempDir static Path folder;
     private static LiveServer server;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.hedgerow.bolt.BoltLimits;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Tracer;
 import dev.hedgerow.query.SlowQueryLog;
@@ -36,6 +37,7 @@ import org.neo4j.driver.TransactionConfig;
 /** Traces and the query log of two cells. Clients talk to the one that does not have the graph. */
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SystemTier
 class TracesTest {
     private static final String QUERY = "POST /v1/graphs/{graph}/query";
     private static final String FORWARDED = QUERY + " > forward > " + QUERY;

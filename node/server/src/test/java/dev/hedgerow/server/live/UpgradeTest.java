@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hedgerow.archives.Archives;
 import dev.hedgerow.egress.Egress;
 import dev.hedgerow.harness.Repository;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.server.node.RestoredDataFolder;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * -Drelease=VERSION}, and nobody changes it afterwards.
  */
 @Timeout(120)
+@SystemTier
 class UpgradeTest {
     private static final Path FIXTURES = Repository.file("node/server/src/test/releases");
 

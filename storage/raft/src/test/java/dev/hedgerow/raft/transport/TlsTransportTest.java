@@ -3,6 +3,7 @@ package dev.hedgerow.raft.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Task;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@SystemTier
 final class TlsTransportTest {
     private static final Environment ENVIRONMENT = Environment.system();
     private static final Duration PATIENCE = Duration.ofSeconds(30);

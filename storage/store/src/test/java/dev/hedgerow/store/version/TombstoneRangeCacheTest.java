@@ -3,6 +3,7 @@ package dev.hedgerow.store.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Scans skip deleted keys in few steps, however many there are, and never skip an existing one. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SystemTier
 final class TombstoneRangeCacheTest {
     private static final Subspace SPACE = new Subspace(100, "test");
     private static final KeyRange ALL = KeyRange.all(SPACE);

@@ -76,7 +76,7 @@ final class Main {
         Deque<Task> tasks = new ConcurrentLinkedDeque<>();
         for (Path module : modules) {
             enqueue(new Suite(module, false), tasks);
-            if (selection.tier() != Tier.FAST) {
+            if (selection.tier() == Tier.ALL) {
                 enqueue(new Suite(module, true), tasks);
             }
         }

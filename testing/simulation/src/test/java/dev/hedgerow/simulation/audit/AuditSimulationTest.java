@@ -13,6 +13,7 @@ import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Users;
 import dev.hedgerow.harness.Scale;
 import dev.hedgerow.harness.Seeds;
+import dev.hedgerow.harness.SystemTier;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.HedgerowException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, the power fails and the disk is full. The audit log must then tell exactly their stories.
  */
 @Timeout(600)
+@SystemTier
 final class AuditSimulationTest implements Scenario {
     private static final int CLIENTS = 3;
     private static final Workload.Phases PHASES =
