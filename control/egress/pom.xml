@@ -19,5 +19,6 @@
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>regions</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>http-client-spi</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
   </dependencies>
 </project>

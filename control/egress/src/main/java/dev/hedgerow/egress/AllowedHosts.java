@@ -19,7 +19,7 @@ public final class AllowedHosts {
     private final List<URI> entries;
 
     /**
-     * @param setting its name, for errors
+     * @param setting the name of the setting, for errors
      * @throws IllegalArgumentException for an entry that is not {@code HOST} or {@code HOST:PORT}
      */
     public AllowedHosts(String setting, List<String> entries) {
@@ -36,7 +36,7 @@ public final class AllowedHosts {
                 return entry;
             }
         } catch (URISyntaxException _) {
-            // reported below
+            // The error below covers this case.
         }
         throw new IllegalArgumentException("'%s' is not HOST or HOST:PORT".formatted(text));
     }
@@ -72,6 +72,11 @@ public final class AllowedHosts {
                         .formatted(host, setting));
     }
 
+    /** Resolves the host and port of an HTTP or HTTPS URL. */
+    public InetSocketAddress resolve(URI url) throws UnknownHostException {
+        return resolve(url.getHost(), url.getPort(), url.getScheme().equals("https") ? 443 : 80);
+    }
+
     /** Whether the setting permits {@link #resolve}, as far as the name can be resolved now. */
     public boolean allows(String host, int port, int defaultPort) {
         try {
@@ -93,8 +98,8 @@ public final class AllowedHosts {
     }
 
     /**
-     * By the special-purpose registries of RFC 6890. Of IPv6, only global unicast that embeds no
-     * IPv4 address is public.
+     * Classifies an address by the special-purpose registries of RFC 6890. Of IPv6, only global
+     * unicast that embeds no IPv4 address is public.
      */
     static boolean isPublic(InetAddress address) {
         byte[] bytes = address.getAddress();

@@ -32,8 +32,7 @@ public final class AccessControl implements Feature {
         var accounts = new Accounts(core);
         var providers =
                 new Providers(
-                        core,
-                        new ProviderClient(settings.providerHosts(), core.environment().clock()));
+                        core, new ProviderClient(settings.providerHosts(), core.environment()));
         new OidcSignIn(core, providers, accounts).serve();
         new PasswordSignIn(core, accounts).serve();
         routes =

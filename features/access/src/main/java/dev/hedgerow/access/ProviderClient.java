@@ -8,21 +8,17 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.egress.AllowedHosts;
-import dev.hedgerow.egress.HttpSockets;
-import dev.hedgerow.kernel.Clock;
-import dev.hedgerow.kernel.Deadline;
+import dev.hedgerow.egress.HttpCall;
+import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Sends the requests of Nimbus, to the checked address of an allowed host, within a deadline and a
@@ -31,15 +27,19 @@ import java.util.regex.Pattern;
 final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
     private static final int BYTES_MAX = 1 << 20;
-    private static final Pattern STATUS =
-            Pattern.compile("(?s)HTTP/1\\.[01] ([0-9]{3})\\b.*?\r\n\r\n");
+    private static final Map<String, String> HEADERS =
+            Map.of(
+                    "Accept",
+                    "application/json",
+                    "Content-Type",
+                    "application/x-www-form-urlencoded");
 
     private final AllowedHosts hosts;
-    private final Clock clock;
+    private final Environment environment;
 
-    ProviderClient(AllowedHosts hosts, Clock clock) {
+    ProviderClient(AllowedHosts hosts, Environment environment) {
         this.hosts = hosts;
-        this.clock = clock;
+        this.environment = environment;
     }
 
     @Override
@@ -52,49 +52,26 @@ final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
         return new Resource(response.getBody(), null);
     }
 
-    /** HTTP/1.0 has no chunks, and ends a response with its connection. */
     @Override
     public HTTPResponse send(ReadOnlyHTTPRequest request) throws IOException {
         URI url = request.getURI();
         if (!url.getScheme().equals("https")
-                && !HttpSockets.resolve(url, hosts).getAddress().isLoopbackAddress()) {
+                && !hosts.resolve(url).getAddress().isLoopbackAddress()) {
             throw Call.invalid(
                     "%s must use https, because it is not on this machine".formatted(url));
         }
         byte[] body = Objects.toString(request.getBody(), "").getBytes(StandardCharsets.UTF_8);
-        Deadline deadline = clock.deadline(ANSWER_MAX);
-        var received = new ByteArrayOutputStream();
-        try (var plain = new Socket();
-                Socket socket = HttpSockets.connect(plain, url, hosts)) {
-            socket.getOutputStream()
-                    .write(
-                            HttpSockets.head(
-                                    request.getMethod().name(),
-                                    url,
-                                    "1.0",
-                                    "Accept: application/json",
-                                    "Content-Type: application/x-www-form-urlencoded",
-                                    "Content-Length: " + body.length));
-            socket.getOutputStream().write(body);
-            var buffer = new byte[8 << 10];
-            for (int read = 0; read >= 0; read = socket.getInputStream().read(buffer)) {
-                received.write(buffer, 0, read);
-                if (deadline.passed(clock) || received.size() > BYTES_MAX) {
-                    throw new IOException(
-                            "the answer of %s is too slow or too large".formatted(url));
-                }
-                socket.setSoTimeout((int) Math.max(1, deadline.left(clock).toMillis()));
+        try (var call = HttpCall.within(ANSWER_MAX, hosts, environment)) {
+            var response =
+                    new HTTPResponse(call.send(request.getMethod().name(), url, HEADERS, body));
+            byte[] received = call.body().readNBytes(BYTES_MAX + 1);
+            if (received.length > BYTES_MAX) {
+                throw new IOException("the answer of %s is too large".formatted(url));
             }
+            response.setHeader("Content-Type", "application/json");
+            response.setBody(new String(received, StandardCharsets.UTF_8));
+            return response;
         }
-        String text = received.toString(StandardCharsets.UTF_8);
-        Matcher head = STATUS.matcher(text);
-        if (!head.lookingAt()) {
-            throw new IOException("the answer of %s is not HTTP".formatted(url));
-        }
-        var response = new HTTPResponse(Integer.parseInt(head.group(1)));
-        response.setHeader("Content-Type", "application/json");
-        response.setBody(text.substring(head.end()));
-        return response;
     }
 
     static HedgerowException unavailable(String issuer, Exception cause) {

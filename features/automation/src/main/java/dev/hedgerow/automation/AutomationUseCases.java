@@ -13,7 +13,6 @@ import dev.hedgerow.core.OperationViews;
 import dev.hedgerow.core.Parameters;
 import dev.hedgerow.core.Principal;
 import dev.hedgerow.core.Privilege;
-import dev.hedgerow.egress.HttpSockets;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.graph.Branch;
 import dev.hedgerow.graph.Graph;
@@ -354,7 +353,7 @@ final class AutomationUseCases {
                     && text.matches("https?://.*")
                     && url.getHost() != null
                     && url.getUserInfo() == null) {
-                var _ = HttpSockets.resolve(url, core.egress().webhookHosts());
+                var _ = core.egress().webhookHosts().resolve(url);
                 return url.getScheme() + "://" + url.getRawAuthority();
             }
         } catch (URISyntaxException _) {

@@ -1,7 +1,7 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.egress.HttpSockets;
+import dev.hedgerow.egress.HttpCall;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -9,9 +9,7 @@ import dev.hedgerow.operations.OperationType;
 import dev.hedgerow.operations.RetryPolicy;
 import dev.hedgerow.operations.Steps;
 import dev.hedgerow.operations.Target;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -35,11 +33,10 @@ final class Delivery implements OperationType<Delivery.Request> {
     static final String KIND = "deliver-webhook";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final int STATUS_BYTES = "HTTP/1.1 200".length();
 
     /**
-     * While so many run, the node claims no more, so that slow receivers leave workers for other
-     * operations.
+     * While so many deliveries run, the node claims no more, so that slow receivers leave workers
+     * for other operations.
      */
     private static final int RUNNING_MAX = 2;
 
@@ -127,20 +124,20 @@ final class Delivery implements OperationType<Delivery.Request> {
                         secrets.open(webhook.sealedKey()),
                         request.message() + "." + seconds + ".",
                         body);
-        byte[] head =
-                HttpSockets.head(
-                        "POST",
-                        url,
-                        "1.1",
-                        "Connection: close",
-                        "Content-Type: application/json",
-                        "Content-Length: " + body.length,
-                        "webhook-id: " + request.message(),
-                        "webhook-timestamp: " + seconds,
-                        "webhook-signature: v1," + signature);
-        try {
-            String status = post(url, head, body);
-            if (!status.startsWith("2")) {
+        Map<String, String> headers =
+                Map.of(
+                        "Content-Type",
+                        "application/json",
+                        "webhook-id",
+                        request.message(),
+                        "webhook-timestamp",
+                        Long.toString(seconds),
+                        "webhook-signature",
+                        "v1," + signature);
+        try (var call =
+                HttpCall.within(TIMEOUT, core.egress().webhookHosts(), core.environment())) {
+            int status = call.send("POST", url, headers, body);
+            if (status / 100 != 2) {
                 throw new IOException("the response has the status " + status);
             }
             delivered.incrementAndGet();
@@ -154,33 +151,6 @@ final class Delivery implements OperationType<Delivery.Request> {
                                     webhook.origin(),
                                     e.getMessage(),
                                     TIMEOUT.toSeconds()));
-        }
-    }
-
-    private String post(URI url, byte[] head, byte[] body) throws IOException {
-        try (var plain = new Socket()) {
-            // a read timeout would not limit a receiver that sends one byte at a time
-            var _ = core.environment().threads().start("webhook-timeout", () -> closeLater(plain));
-            Socket socket = HttpSockets.connect(plain, url, core.egress().webhookHosts());
-            socket.getOutputStream().write(head);
-            socket.getOutputStream().write(body);
-            String line =
-                    new String(
-                            new BufferedInputStream(socket.getInputStream())
-                                    .readNBytes(STATUS_BYTES),
-                            StandardCharsets.US_ASCII);
-            if (!line.matches("HTTP/1\\.[01] [0-9]{3}")) {
-                throw new IOException("the response is not HTTP");
-            }
-            return line.substring(line.indexOf(' ') + 1);
-        }
-    }
-
-    private void closeLater(Socket socket) {
-        try (socket) {
-            core.environment().clock().sleep(TIMEOUT);
-        } catch (IOException _) {
-            // the delivery reports its own failure
         }
     }
 

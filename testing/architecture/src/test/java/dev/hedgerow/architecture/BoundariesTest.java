@@ -99,6 +99,10 @@ final class BoundariesTest {
             onlyIn("io.opentelemetry..", "dev.hedgerow.server.trace..");
 
     @ArchTest
+    static final ArchRule HTTPCORE_IS_KNOWN_TO_EGRESS =
+            onlyIn("org.apache.hc..", "dev.hedgerow.egress..");
+
+    @ArchTest
     static final ArchRule JETTY_IS_KNOWN_TO_THE_SERVER =
             onlyIn("org.eclipse.jetty..", "dev.hedgerow.http..");
 

@@ -60,7 +60,9 @@ final class DependenciesTest {
 
         assertThat(brought)
                 .contains("org.rocksdb:rocksdbjni")
-                .noneMatch(Pattern.compile("jetty|netty|ratis|awssdk|onnx|ai\\.djl").asPredicate());
+                .noneMatch(
+                        Pattern.compile("jetty|netty|ratis|awssdk|httpcore|onnx|ai\\.djl")
+                                .asPredicate());
     }
 
     private static void collect(String artifact, Set<String> brought) {

@@ -103,7 +103,7 @@ final class CsvFiles implements CsvSource {
                 }
             }
         } catch (URISyntaxException _) {
-            // its message would quote the URL, which can be signed
+            // The message of the exception would quote the URL, which can be signed
         }
         throw CypherError.EXTERNAL_RESOURCE_FAILED.of(
                 "LOAD CSV needs a URL that begins with file:///, http:// or https://.");
@@ -129,11 +129,11 @@ final class CsvFiles implements CsvSource {
                 }
             }
         }
-        // one answer for both cases, so that a caller learns nothing about other folders
+        // Both cases get one answer, so that a caller learns nothing about other folders.
         throw new IOException("no folder of the setting csv-folders has this file");
     }
 
-    /** Without user and query, which can have secrets. */
+    /** The message omits the user and the query of the URL, which can have secrets. */
     private static RuntimeException failed(URI uri, Exception cause) {
         return CypherError.EXTERNAL_RESOURCE_FAILED.of(
                 "LOAD CSV cannot read %s://%s%.200s: %s"
@@ -229,7 +229,7 @@ final class CsvFiles implements CsvSource {
             try {
                 bytes.close();
             } catch (IOException _) {
-                // nothing was written, so nothing is lost
+                // Nothing was written, so nothing is lost.
             }
         }
     }

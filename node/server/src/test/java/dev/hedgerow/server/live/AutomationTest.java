@@ -46,7 +46,7 @@ final class AutomationTest {
     private static final String MARKER = "kQ7x2-marker";
 
     private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
-    private final AtomicInteger status = new AtomicInteger(204);
+    private final AtomicInteger status = new AtomicInteger(200);
 
     @TempDir Path folder;
     private HttpServer receiver;
@@ -61,12 +61,14 @@ final class AutomationTest {
         receiver.createContext(
                 "/",
                 exchange -> {
-                    int answer = status.getAndSet(204);
+                    int answer =
+                            exchange.getProtocol().equals("HTTP/1.1") ? status.getAndSet(200) : 426;
                     received.add(
                             new Received(
                                     HttpHeaders.of(exchange.getRequestHeaders(), (_, _) -> true),
                                     new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
-                    exchange.sendResponseHeaders(answer, -1);
+                    // The length 0 makes the body chunked.
+                    exchange.sendResponseHeaders(answer, 0);
                     exchange.close();
                 });
         receiver.start();

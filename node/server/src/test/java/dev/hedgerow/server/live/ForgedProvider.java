@@ -93,7 +93,9 @@ final class ForgedProvider implements AutoCloseable {
                                         exchange.getRequestBody().readAllBytes(),
                                         StandardCharsets.UTF_8);
                         byte[] bytes = JsonMapper.shared().writeValueAsBytes(body.get());
-                        exchange.sendResponseHeaders(200, bytes.length);
+                        // Like Envoy, it rejects HTTP/1.0. The length 0 makes the body chunked.
+                        exchange.sendResponseHeaders(
+                                exchange.getProtocol().equals("HTTP/1.1") ? 200 : 426, 0);
                         exchange.getResponseBody().write(bytes);
                     }
                 });

@@ -3,6 +3,7 @@ package dev.hedgerow.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -11,13 +12,17 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -181,6 +186,37 @@ final class CsvFilesTest {
         assertThatThrownBy(() -> read(files, "http://" + host))
                 .hasMessageContaining("169.254.169.254:80");
         assertThatThrownBy(() -> read(files, "http://" + host)).hasMessageContaining("invalid URL");
+    }
+
+    @Test
+    void redirectNeverLeavesHttps() {
+        assertThatThrownBy(() ->
+                        Download.redirect(302, URI.create("https://a/"), Optional.of("http://a/")))
+                .hasMessageContaining("away from HTTPS");
+    }
+
+    @Test
+    void hostThatRejectsHttp10SendsChunks() throws IOException {
+        var strict =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        strict.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(
+                                exchange.getProtocol().equals("HTTP/1.1") ? 200 : 426, 0);
+                        exchange.getResponseBody()
+                                .write("a,b\n".repeat(50_000).getBytes(StandardCharsets.UTF_8));
+                    }
+                });
+        strict.start();
+        try {
+            String address = "127.0.0.1:" + strict.getAddress().getPort();
+            assertThat(read(new CsvFiles(List.of(), List.of(address)), "http://" + address))
+                    .isEqualTo(Collections.nCopies(50_000, "[a, b]").toString());
+        } finally {
+            strict.stop(0);
+        }
     }
 
     @Test
