@@ -1,8 +1,6 @@
 package dev.hedgerow.fleet;
 
-import dev.hedgerow.fleet.decide.FleetFailpoints;
 import dev.hedgerow.fleet.decide.InstanceLifecycle;
-import dev.hedgerow.fleet.decide.VolumeLifecycle;
 import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.kernel.Environment;
@@ -11,7 +9,6 @@ import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Reader;
 import dev.hedgerow.store.Store;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +16,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The instances and volumes of a cell. Each method is one transaction unless its comment says
- * otherwise. A registry that cannot be read is an error, never "not found".
+ * The instances and volumes of a cell. A registry that cannot be read is an error, never "not
+ * found".
  */
-public final class Fleet implements AutoCloseable {
+public final class Fleet {
     /** The interval between two {@linkplain #heartbeat heartbeats} of an instance. */
     public static final Duration BEAT = Duration.ofSeconds(15);
 
@@ -31,36 +28,24 @@ public final class Fleet implements AutoCloseable {
 
     private final Store store;
     private final Environment environment;
-
     private final InstanceLifecycle instanceLifecycle;
-    private final VolumeLifecycle volumeLifecycle;
 
-    /** Creates a fleet with one provider of volumes. */
-    public Fleet(Store store, Environment environment, VolumeProvider provider) {
-        this(store, environment, provider, FleetFailpoints.none());
-    }
-
-    Fleet(
-            Store store,
-            Environment machine,
-            VolumeProvider provider,
-            FleetFailpoints fleetFailpoints) {
+    public Fleet(Store store, Environment machine) {
         this.store = store;
         this.environment = machine.withTime(store::time);
-
         this.instanceLifecycle = new InstanceLifecycle(store, environment.clock());
-        this.volumeLifecycle = new VolumeLifecycle(store, provider, fleetFailpoints.attach());
     }
 
     /**
-     * Registers an instance, or registers it again. A new incarnation raises its epoch; the same
-     * one changes nothing. The state is kept.
+     * Writes the rows of an instance and its volume. A new incarnation raises both epochs; the same
+     * one changes nothing. The instance keeps its state.
      *
      * @param incarnation chosen by each process at its start, at most 255 characters
-     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE if it is retired
+     * @throws dev.hedgerow.kernel.HedgerowException WRONG_STATE if the instance is retired; LOCKED
+     *     if another instance holds the volume; STALE_EPOCH if the store is older than the claim
      */
-    public Instance registerInstance(InstanceId id, InstanceSpec spec, String incarnation) {
-        return instanceLifecycle.register(id, spec, incarnation);
+    public Instance join(InstanceId id, InstanceSpec spec, String incarnation, VolumeClaim volume) {
+        return instanceLifecycle.join(id, spec, incarnation, volume);
     }
 
     /**
@@ -82,23 +67,19 @@ public final class Fleet implements AutoCloseable {
     }
 
     /**
-     * Renews the heartbeat of a node until it is closed.
-     *
-     * @param deposed runs once, on the heartbeat thread, when a newer incarnation has joined
-     */
-    public Heartbeat startHeartbeat(Instance node, Runnable deposed) {
-        return startHeartbeat(node, () -> List.of(node.id()), deposed);
-    }
-
-    /**
-     * The same in a cluster, whose leader renews all heartbeats in one transaction.
+     * Renews the heartbeat of a node until it is closed. The leader of a cluster renews all
+     * heartbeats in one transaction.
      *
      * @param heard the members that answer this node, with itself; empty unless it leads
+     * @param space measures the node's disk
+     * @param deposed runs once, on the heartbeat thread, when a newer incarnation has joined
      */
     public Heartbeat startHeartbeat(
-            Instance node, Supplier<List<InstanceId>> heard, Runnable deposed) {
-
-        return new Heartbeat(this, environment, node, heard, deposed);
+            Instance node,
+            Supplier<List<InstanceId>> heard,
+            Supplier<VolumeSpace> space,
+            Runnable deposed) {
+        return new Heartbeat(this, environment, node, heard, space, deposed);
     }
 
     void renew(Instance node, List<InstanceId> heard) {
@@ -111,8 +92,8 @@ public final class Fleet implements AutoCloseable {
     }
 
     /**
-     * Retires a removed member permanently, with its volumes. The other members have its data.
-     * Idempotent.
+     * Retires a removed member permanently, with its volumes. The other members have its data. The
+     * call is idempotent.
      */
     public void retire(InstanceId id) {
         instanceLifecycle.retire(id);
@@ -122,55 +103,26 @@ public final class Fleet implements AutoCloseable {
         return store.transact(tx -> InstanceRows.require(tx, id));
     }
 
-    /** All instances, ordered by id. */
+    /** Returns all instances, ordered by id. */
     public Page<Instance> instances(Page.Request page) {
         return store.transact(tx -> InstanceRows.page(tx, page));
     }
 
-    /** All instances, at the reader's timestamp. */
+    /** Returns all instances, at the reader's timestamp. */
     public Page<Instance> instances(Reader reader, Page.Request page) {
         return InstanceRows.page(reader, page);
     }
 
-    /** An instance, at the reader's timestamp. */
+    /** Returns an instance, at the reader's timestamp. */
     public Optional<Instance> instance(Reader reader, InstanceId id) {
         return InstanceRows.find(reader, id);
     }
 
-    /**
-     * Creates the volume with the provider, and then its row. Idempotent.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException ALREADY_EXISTS if it is registered with another
-     *     specification
-     */
-    public Volume registerVolume(VolumeId id, VolumeSpec spec) {
-        return volumeLifecycle.register(id, spec);
+    void reportSpace(Instance node, VolumeSpace space) {
+        instanceLifecycle.reportSpace(node, space);
     }
 
-    /**
-     * Attaches a volume to this process: raises its epoch, calls the provider, and records the
-     * result. Can be repeated after a crash at any point, and after each restart.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException STALE_EPOCH if a newer incarnation of the
-     *     instance has joined, or the volume was attached again meanwhile; LOCKED if another
-     *     instance or process has attached it; VOLUME_NOT_FOUND if the disk does not exist, because
-     *     this method never creates one
-     */
-    public Volume attach(VolumeId id, Instance node) {
-        return volumeLifecycle.attach(id, node);
-    }
-
-    /** Measures a volume that this process has attached, and records its space. */
-    public VolumeSpace reportSpace(VolumeId id) {
-        return volumeLifecycle.reportSpace(id);
-    }
-
-    /** Calls {@link #reportSpace} for every volume that this process has attached. */
-    void reportSpaces() {
-        volumeLifecycle.here().forEach(volumeLifecycle::reportSpace);
-    }
-
-    /** The disk usage of the volume, from its attach or the last heartbeat. */
+    /** Returns the disk usage of a volume, from its instance's start or last heartbeat. */
     public Optional<VolumeSpace> space(VolumeId id) {
         try (var now = store.snapshot()) {
             return VolumeRows.space(now, id);
@@ -181,48 +133,29 @@ public final class Fleet implements AutoCloseable {
         return store.transact(tx -> VolumeRows.require(tx, id));
     }
 
-    /** All volumes, ordered by id. */
+    /** Returns all volumes, ordered by id. */
     public Page<Volume> volumes(Page.Request page) {
         return store.transact(tx -> VolumeRows.page(tx, page));
     }
 
-    /** All volumes, at the reader's timestamp. */
+    /** Returns all volumes, at the reader's timestamp. */
     public Page<Volume> volumes(Reader reader, Page.Request page) {
         return VolumeRows.page(reader, page);
     }
 
-    /** A volume, at the reader's timestamp. */
+    /** Returns a volume, at the reader's timestamp. */
     public Optional<Volume> volume(Reader reader, VolumeId id) {
         return VolumeRows.find(reader, id);
     }
 
-    /** The live volumes of an instance, by index. */
+    /** Returns the live volumes of an instance, by index. */
     public List<Volume> volumesOf(InstanceId id) {
         return store.transact(tx -> VolumeRows.of(tx, id));
     }
 
-    /**
-     * The folder of a volume.
-     *
-     * @throws dev.hedgerow.kernel.HedgerowException STALE_EPOCH unless this process has attached it
-     *     under the epoch of this row
-     */
-    public Path folder(Volume volume) {
-        return volumeLifecycle.folder(volume);
-    }
-
-    /** Releases the volumes of this process. In the registry they stay attached to the instance. */
-    @Override
-    public void close() {
-        volumeLifecycle.close();
-    }
-
-    /**
-     * Compares the rows with the manifests of the volumes that this process has attached, and finds
-     * instances with several.
-     */
+    /** Finds the instances that have several volumes. */
     public List<String> discrepancies() {
-        var found = new ArrayList<>(volumeLifecycle.discrepancies());
+        var found = new ArrayList<String>();
         for (Instance instance : instances(Page.Request.first(Page.Request.LIMIT_MAX)).items()) {
             List<Volume> own = volumesOf(instance.id());
             if (own.size() > 1) {
@@ -232,13 +165,5 @@ public final class Fleet implements AutoCloseable {
             }
         }
         return found;
-    }
-
-    /**
-     * Retires the previous holder of a volume, and frees it for {@link #attach}. Only for a store
-     * that is on that volume: no other instance can then have it open. Idempotent.
-     */
-    public void takeOver(VolumeId volume, InstanceId successor) {
-        instanceLifecycle.takeOver(volume, successor);
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * Heartbeat of a node. Every {@link Fleet#BEAT} it renews the instance, reports the free disk space
- * of its volumes and marks instances without a heartbeat as lost. It retries failures with the next
+ * of its volume and marks instances without a heartbeat as lost. It retries failures with the next
  * beat. Only a newer incarnation of the instance ends it.
  */
 public final class Heartbeat implements AutoCloseable {
@@ -20,7 +20,7 @@ public final class Heartbeat implements AutoCloseable {
     private final Clock clock;
     private final Instance node;
     private final Supplier<List<InstanceId>> heard;
-
+    private final Supplier<VolumeSpace> space;
     private final Runnable deposed;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
@@ -31,14 +31,15 @@ public final class Heartbeat implements AutoCloseable {
             Environment environment,
             Instance node,
             Supplier<List<InstanceId>> heard,
+            Supplier<VolumeSpace> space,
             Runnable deposed) {
         this.fleet = fleet;
         this.clock = environment.clock();
         this.node = node;
         this.heard = heard;
-
+        this.space = space;
         this.deposed = deposed;
-        // a dedicated thread: measuring a disk may block in native code
+        // The thread is dedicated, because measuring a disk may block in native code.
         environment.threads().startDedicated("presence-" + node.id(), this::beats);
     }
 
@@ -46,7 +47,7 @@ public final class Heartbeat implements AutoCloseable {
         do {
             try {
                 fleet.renew(node, heard.get());
-                fleet.reportSpaces();
+                fleet.reportSpace(node, space.get());
                 fleet.markUnresponsive(Fleet.SILENCE);
             } catch (HedgerowException e) {
                 if (e.failure() == Failure.STALE_EPOCH) {

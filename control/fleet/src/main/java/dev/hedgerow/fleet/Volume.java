@@ -8,7 +8,7 @@ import java.util.Optional;
  * A registered volume.
  *
  * @param instance the holder, while it is attaching or attached
- * @param epoch grows with each attach
+ * @param epoch grows with each start of a holder
  */
 public record Volume(
         VolumeId id,
@@ -16,16 +16,8 @@ public record Volume(
         VolumeState state,
         Optional<InstanceId> instance,
         long epoch) {
-    public Volume available() {
-        return next(VolumeState.AVAILABLE, Optional.empty(), epoch);
-    }
-
-    public Volume attaching(InstanceId by) {
-        return next(VolumeState.ATTACHING, Optional.of(by), epoch + 1);
-    }
-
-    public Volume attached() {
-        return next(VolumeState.ATTACHED, instance, epoch);
+    public Volume attachedTo(InstanceId holder) {
+        return next(VolumeState.ATTACHED, Optional.of(holder), epoch + 1);
     }
 
     public Volume retired() {

@@ -2,22 +2,18 @@ package dev.hedgerow.fleet;
 
 /** The lifecycle state of a volume. */
 public enum VolumeState {
-    /** Not attached. */
+    /** No instance holds the volume. */
     AVAILABLE,
-    /** The epoch is raised, and the provider attaches the volume. */
+    /** Only earlier builds wrote this state, between the steps of an attach. */
     ATTACHING,
-    /** Attached, and the volume's manifest has its epoch. */
     ATTACHED,
     RETIRED;
 
-    /**
-     * An attached volume can become attaching: the same instance attaches it again after a restart,
-     * with a new epoch.
-     */
+    /** An attached volume is attached again, with a new epoch, at each start of an instance. */
     static final Transitions<VolumeState> TRANSITIONS =
             Transitions.of(VolumeState.class)
-                    .from(AVAILABLE, ATTACHING)
-                    .from(ATTACHING, AVAILABLE, ATTACHING, ATTACHED, RETIRED)
-                    .from(ATTACHED, AVAILABLE, ATTACHING, RETIRED)
+                    .from(AVAILABLE, ATTACHED)
+                    .from(ATTACHING, ATTACHED, RETIRED)
+                    .from(ATTACHED, ATTACHED, RETIRED)
                     .build();
 }

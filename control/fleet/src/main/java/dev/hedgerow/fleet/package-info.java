@@ -4,8 +4,7 @@
  *
  * <p>{@link dev.hedgerow.fleet.Fleet} is the entry point. All state is in rows of the store. A
  * {@link dev.hedgerow.fleet.Transitions} table defines the states of a row and the transitions
- * between them. {@link dev.hedgerow.fleet.VolumeProvider} is the interface for disks, and {@link
- * dev.hedgerow.fleet.LocalVolumes} implements it with directories.
+ * between them. The module {@code machines} attaches real disks; this one only records them.
  *
  * <p>Keys in subspace 17. A value is a tuple that begins with the number of its format:
  *
@@ -17,9 +16,9 @@
  * ("instance-volume", instance, volume)      index: attaching or attached there
  * </pre>
  *
- * <p>The epoch of a volume is a fencing token (Burrows, "The Chubby Lock Service", OSDI 2006,
- * section 2.4): every attach raises it, first in the row and then in the manifest on the volume,
- * which rejects an older epoch.
+ * <p>The epoch of an instance is a fencing token (Burrows, "The Chubby Lock Service", OSDI 2006,
+ * section 2.4). Each start raises it and the epoch of its volume in one transaction. The data
+ * directory records the volume's epoch afterwards, so a store with a lower one is an older copy.
  */
 @NullMarked
 package dev.hedgerow.fleet;

@@ -2,16 +2,13 @@ package dev.hedgerow.fleet;
 
 import static dev.hedgerow.fleet.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hedgerow.fleet.decide.FleetFailpoints;
 import dev.hedgerow.fleet.registry.VolumeRows;
 import dev.hedgerow.harness.AlsoReplicated;
-import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
+import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @AlsoReplicated
 class AttachTest {
@@ -29,8 +23,8 @@ class AttachTest {
     private Instance node;
 
     @BeforeEach
-    void open(@TempDir Path root) {
-        testFleet = new TestFleet(root);
+    void open() {
+        testFleet = new TestFleet();
         node = testFleet.join();
     }
 
@@ -40,121 +34,53 @@ class AttachTest {
         testFleet.close();
     }
 
-    private Fleet dying(FleetFailpoints.Attach at) {
-        return testFleet.fleet(
-                new FleetFailpoints(step -> {
-                    if (step == at) {
-                        throw new TestFleet.Killed(step);
-                    }
-                }));
-    }
-
     @Test
-    void everyAttachRaisesTheEpochInRowAndManifest() {
-        VolumeId volume = testFleet.register(TestFleet.SMALL);
-        assertThat(testFleet.volumes.describe(volume).epoch()).isZero();
-
-        assertThat(testFleet.fleet.attach(volume, node).epoch()).isEqualTo(1);
-        assertThat(testFleet.fleet.attach(volume, node).epoch()).isEqualTo(2);
-        assertThat(testFleet.volumes.describe(volume).epoch()).isEqualTo(2);
-        assertThat(testFleet.volumes.describe(volume).instance()).contains(node.id());
-
-        Instance other = testFleet.join();
-        testFleet.fleet.takeOver(volume, other.id());
-        assertThat(testFleet.fleet.attach(volume, other).epoch()).isEqualTo(3);
-        assertThat(refused(Failure.LOCKED, () -> testFleet.fleet.attach(volume, node)))
-                .contains(other.id().value());
-    }
-
-    @ParameterizedTest
-    @EnumSource(FleetFailpoints.Attach.class)
-    void killBetweenTheStepsLeavesAnAttachableVolume(FleetFailpoints.Attach step) {
-        VolumeId volume = testFleet.register(TestFleet.SMALL);
-        Fleet dying = dying(step);
-
-        assertThatThrownBy(() -> dying.attach(volume, node)).isInstanceOf(TestFleet.Killed.class);
-        testFleet.crash(step.name().length());
-        Invariants.check(testFleet.store);
-
-        Volume again = testFleet.fleet.attach(volume, testFleet.join(node.id()));
-        assertThat(again.state()).isEqualTo(VolumeState.ATTACHED);
-        assertThat(again.epoch()).isEqualTo(testFleet.volumes.describe(volume).epoch());
-    }
-
-    @Test
-    void restartedInstanceKeepsItsVolumes() {
-        VolumeId volume = testFleet.attached(TestFleet.SMALL, node);
-
-        Volume before = testFleet.fleet.volume(volume);
+    void F7_restartRaisesBothEpochsAndFencesTheOldProcess() {
+        VolumeId volume = TestFleet.volumeOf(node.id());
+        assertThat(testFleet.fleet.volume(volume)).isEqualTo(attachedRow(volume));
+        assertThat(testFleet.fleet.space(volume)).contains(TestFleet.SPACE);
 
         testFleet.crash(1);
-        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.folder(before));
-        Instance again = testFleet.join(node.id());
-        testFleet.fleet.attach(volume, again);
+        Instance again = testFleet.join(node.id(), volume, 1, false);
+        testFleet.register(node.id(), again.spec(), again.incarnation());
 
-        Volume after = testFleet.fleet.volume(volume);
-        assertThat(again.epoch()).isEqualTo(node.epoch() + 1);
-        assertThat(after.epoch()).isEqualTo(before.epoch() + 1);
-        assertThat(testFleet.fleet.folder(after)).isNotNull();
-        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.folder(before));
-        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.attach(volume, node));
-    }
-
-    @Test
-    void F7_staleAttachIsRefused() {
-        VolumeId volume = testFleet.register(TestFleet.SMALL);
-        Fleet slow =
-                testFleet.fleet(
-                        new FleetFailpoints(step -> {
-                            if (step == FleetFailpoints.Attach.EPOCH_RAISED) {
-                                testFleet.fleet.attach(volume, node);
-                            }
-                        }));
-
-        refused(Failure.STALE_EPOCH, () -> slow.attach(volume, node));
-
+        assertThat(again.epoch()).isEqualTo(2);
         assertThat(testFleet.fleet.volume(volume).epoch()).isEqualTo(2);
-        assertThat(testFleet.fleet.volume(volume).state()).isEqualTo(VolumeState.ATTACHED);
+        refused(Failure.STALE_EPOCH, () -> testFleet.fleet.heartbeat(node));
     }
 
     @Test
-    void F8_volumeWithoutItsDiskIsNotMadeAnew(@TempDir Path elsewhere) {
-        VolumeId volume = testFleet.register(TestFleet.SMALL);
-        var moved = new Fleet(testFleet.store, testFleet.environment, new LocalVolumes(elsewhere));
+    void F7_volumeOfAnotherInstanceIsOnlyTakenOverByRetiringIt() {
+        VolumeId volume = TestFleet.volumeOf(node.id());
+        InstanceId other = testFleet.ids.instance();
 
-        moved.registerVolume(volume, TestFleet.in(TestFleet.SMALL));
+        assertThat(refused(Failure.LOCKED, () -> testFleet.join(other, volume, 1, false)))
+                .contains(node.id().value());
+        refused(Failure.INSTANCE_NOT_FOUND, () -> testFleet.fleet.instance(other));
+        testFleet.join(other, volume, 1, true);
 
-        String sentence = refused(Failure.VOLUME_NOT_FOUND, () -> moved.attach(volume, node));
-
-        assertThat(sentence).contains(elsewhere.toString(), "no empty one");
-        assertThat(DurableFiles.names(elsewhere)).isEmpty();
+        assertThat(testFleet.fleet.volume(volume).instance()).contains(other);
+        assertThat(testFleet.fleet.volume(volume).epoch()).isEqualTo(2);
+        refused(Failure.WRONG_STATE, () -> testFleet.join(node.id()));
     }
 
     @Test
-    void registeringAgainIsHarmless() {
-        VolumeId volume = testFleet.register(TestFleet.SMALL);
-        testFleet.fleet.attach(volume, node);
-
-        assertThat(testFleet.fleet.registerVolume(volume, TestFleet.in(TestFleet.SMALL)).state())
-                .isEqualTo(VolumeState.ATTACHED);
-        refused(
-                Failure.ALREADY_EXISTS,
-                () -> testFleet.fleet.registerVolume(volume, TestFleet.in(TestFleet.LARGE)));
-        var foreign = new VolumeSpec("here", "small", "tape");
-        refused(
-                Failure.INVALID_REQUEST,
-                () -> testFleet.fleet.registerVolume(testFleet.ids.volume(), foreign));
-        refused(Failure.VOLUME_NOT_FOUND, () -> testFleet.fleet.volume(testFleet.ids.volume()));
+    void storeThatIsOlderThanItsDirectoryIsRejectedEveryTime() {
+        VolumeId volume = TestFleet.volumeOf(node.id());
+        for (int attempt = 0; attempt < 3; attempt++) {
+            refused(Failure.STALE_EPOCH, () -> testFleet.join(node.id(), volume, 2, false));
+        }
+        assertThat(testFleet.fleet.instance(node.id()).epoch()).isEqualTo(node.epoch());
     }
 
     @Test
     void F2_severalVolumesOfAnInstanceAreReported() {
-        assertThat(testFleet.fleet.volumesOf(node.id())).isEmpty();
-        VolumeId first = testFleet.attached(TestFleet.SMALL, node);
+        VolumeId first = TestFleet.volumeOf(node.id());
         assertThat(testFleet.fleet.volumesOf(node.id()))
                 .containsExactly(testFleet.fleet.volume(first));
         assertThat(testFleet.fleet.discrepancies()).isEmpty();
-        VolumeId second = testFleet.attached(TestFleet.SMALL, node);
+        VolumeId second = testFleet.ids.volume();
+        testFleet.join(node.id(), second, 0, false);
         assertThat(testFleet.fleet.discrepancies())
                 .singleElement()
                 .asString()
@@ -163,7 +89,12 @@ class AttachTest {
 
     @Test
     void F2_volumesOfAnInstanceAreAllPages() {
-        List<VolumeId> ids = Stream.generate(testFleet.ids::volume).limit(1100).toList();
+        List<VolumeId> ids =
+                Stream.concat(
+                                Stream.of(TestFleet.volumeOf(node.id())),
+                                Stream.generate(testFleet.ids::volume))
+                        .limit(1100)
+                        .toList();
         testFleet.store.transact(tx -> {
             ids.forEach(id -> VolumeRows.put(tx, attachedRow(id)));
             return ids.size();
@@ -172,7 +103,7 @@ class AttachTest {
         assertThat(testFleet.fleet.volumesOf(node.id()))
                 .extracting(Volume::id)
                 .containsExactlyElementsOf(ids.stream().sorted().toList());
-        assertThat(testFleet.fleet.volumesOf(testFleet.join().id())).isEmpty();
+        assertThat(testFleet.fleet.volumesOf(testFleet.ids.instance())).isEmpty();
         Page<Volume> first = testFleet.fleet.volumes(Page.Request.first(1000));
         Page<Volume> second = testFleet.fleet.volumes(new Page.Request(1000, first.next()));
         assertThat(first.items()).isSortedAccordingTo(Comparator.comparing(Volume::id));
@@ -182,6 +113,10 @@ class AttachTest {
 
     private Volume attachedRow(VolumeId id) {
         return new Volume(
-                id, TestFleet.in(TestFleet.SMALL), VolumeState.ATTACHED, Optional.of(node.id()), 1);
+                id,
+                new VolumeSpec("here", "local", "local"),
+                VolumeState.ATTACHED,
+                Optional.of(node.id()),
+                1);
     }
 }

@@ -10,14 +10,12 @@ import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** F11: a registry that cannot be read is never taken for an empty one. */
 @AlsoReplicated
@@ -27,10 +25,10 @@ final class DamagedRegistryTest {
     private VolumeId volume;
 
     @BeforeEach
-    void open(@TempDir Path root) {
-        testFleet = new TestFleet(root);
+    void open() {
+        testFleet = new TestFleet();
         node = testFleet.join();
-        volume = testFleet.attached(TestFleet.SMALL, node);
+        volume = TestFleet.volumeOf(node.id());
     }
 
     @AfterEach
@@ -41,7 +39,7 @@ final class DamagedRegistryTest {
 
     @Test
     void F11_registryThatCannotBeReadIsAnError() {
-        var broken = new Fleet(failing(testFleet.store), testFleet.environment, testFleet.volumes);
+        var broken = new Fleet(failing(testFleet.store), testFleet.environment);
 
         refused(Failure.UNAVAILABLE, () -> broken.volume(volume));
         refused(Failure.UNAVAILABLE, () -> broken.volumesOf(node.id()));

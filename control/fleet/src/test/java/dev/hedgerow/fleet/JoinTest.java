@@ -12,7 +12,6 @@ import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
 import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.KeyRange;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,15 +20,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @AlsoReplicated
 class JoinTest {
     private TestFleet testFleet;
 
     @BeforeEach
-    void open(@TempDir Path root) {
-        testFleet = new TestFleet(root);
+    void open() {
+        testFleet = new TestFleet();
     }
 
     @AfterEach
@@ -41,12 +39,11 @@ class JoinTest {
     @Test
     void joiningIsIdempotentForAnIncarnationAndRaisesTheEpochOfANewOne() {
         InstanceId id = testFleet.ids.instance();
-        Instance first = testFleet.fleet.registerInstance(id, TestFleet.spec("a:1"), "first");
+        Instance first = testFleet.register(id, TestFleet.spec("a:1"), "first");
 
         assertThat(first.state()).isEqualTo(InstanceState.JOINING);
-        assertThat(testFleet.fleet.registerInstance(id, TestFleet.spec("a:1"), "first"))
-                .isEqualTo(first);
-        Instance second = testFleet.fleet.registerInstance(id, TestFleet.spec("b:2"), "second");
+        assertThat(testFleet.register(id, TestFleet.spec("a:1"), "first")).isEqualTo(first);
+        Instance second = testFleet.register(id, TestFleet.spec("b:2"), "second");
         assertThat(second.epoch()).isEqualTo(first.epoch() + 1);
         assertThat(testFleet.fleet.instance(id).spec().address()).isEqualTo("b:2");
         refused(Failure.STALE_EPOCH, () -> testFleet.fleet.heartbeat(first));
@@ -73,19 +70,23 @@ class JoinTest {
     void heartbeatContinuesUntilANewerIncarnationJoins() throws InterruptedException {
         InstanceId id = testFleet.ids.instance();
         Instance node = testFleet.join(id);
-        Instance newer = testFleet.fleet.registerInstance(id, TestFleet.spec("b:2"), "newer");
+        Instance newer = testFleet.register(id, TestFleet.spec("b:2"), "newer");
         var deposed = new CountDownLatch(1);
 
-        try (var _ = testFleet.fleet.startHeartbeat(node, deposed::countDown)) {
+        try (var _ =
+                testFleet.fleet.startHeartbeat(
+                        node, List::of, () -> TestFleet.SPACE, deposed::countDown)) {
             deposed.await();
         }
         var never = new CountDownLatch(1);
-        var spaceBefore = testFleet.attached(TestFleet.SMALL, testFleet.join());
+        var spaceBefore = TestFleet.volumeOf(id);
         testFleet.store.transact(tx -> {
             tx.delete(Keys.space(spaceBefore));
             return true;
         });
-        try (var _ = testFleet.fleet.startHeartbeat(newer, never::countDown);
+        try (var _ =
+                        testFleet.fleet.startHeartbeat(
+                                newer, List::of, () -> TestFleet.SPACE, never::countDown);
                 var watch = testFleet.store.watch(KeyRange.single(Keys.space(spaceBefore)))) {
             while (testFleet.store.transact(tx -> VolumeRows.space(tx, spaceBefore)).isEmpty()) {
                 watch.await(Fleet.BEAT);
@@ -97,7 +98,7 @@ class JoinTest {
     @Test
     void retiredInstanceHasNoVolumesAndCannotJoinAgain() {
         Instance node = testFleet.join();
-        VolumeId volume = testFleet.attached(TestFleet.SMALL, node);
+        VolumeId volume = TestFleet.volumeOf(node.id());
 
         testFleet.fleet.retire(node.id());
         testFleet.fleet.retire(node.id());
@@ -132,8 +133,8 @@ class JoinTest {
                         new Capacity(7, 8, 9),
                         Map.of("rack", "12", "arch", "x86-64"));
         InstanceId id = testFleet.ids.instance();
-        testFleet.fleet.registerInstance(id, TestFleet.spec("host:1"), "one");
-        testFleet.fleet.registerInstance(id, spec, "two");
+        testFleet.register(id, TestFleet.spec("host:1"), "one");
+        testFleet.register(id, spec, "two");
 
         assertThat(testFleet.fleet.instance(id).spec()).isEqualTo(spec);
         refused(

@@ -1,6 +1,5 @@
 package dev.hedgerow.fleet;
 
-import dev.hedgerow.fleet.decide.FleetFailpoints;
 import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Ids;
@@ -9,7 +8,6 @@ import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.simulationruntime.MemoryDisk;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.testsupport.TestStores;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -17,47 +15,49 @@ import java.util.Random;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** A fleet with a store on a simulated disk and volumes in a real folder. */
+/** A fleet with a store on a simulated disk. */
 final class TestFleet implements AutoCloseable {
-    static final String SMALL = "small";
-    static final String LARGE = "large";
+    static final VolumeSpace SPACE = new VolumeSpace(1000, 500);
 
     final ShiftedClock clock = new ShiftedClock();
     final Environment environment;
     final Ids ids;
-    private final Path root;
-    private final MemoryDisk disk;
+    private final MemoryDisk disk = new MemoryDisk(clock);
     Store store;
-    LocalVolumes volumes;
     Fleet fleet;
 
-    TestFleet(Path root) {
-        this.root = root;
+    TestFleet() {
         Environment system = Environment.system();
         this.environment = new Environment(clock, system.threads(), system.random());
         this.ids = new Ids(environment);
-        this.disk = new MemoryDisk(clock);
         this.store = TestStores.open(disk, environment);
-        this.volumes = new LocalVolumes(root);
-        this.fleet = fleet(FleetFailpoints.none());
+        this.fleet = new Fleet(store, environment);
     }
 
-    Fleet fleet(FleetFailpoints fleetFailpoints) {
-        return new Fleet(store, environment, volumes, fleetFailpoints);
-    }
-
-    /** Simulates the end of the process. Another one opens the same files. */
+    /** Simulates the end of the process. Another one opens the same store. */
     void crash(long seed) {
-        volumes.close();
         disk.crash(new Random(seed));
         store.close();
         store = TestStores.open(disk, environment);
-        volumes = new LocalVolumes(root);
-        fleet = fleet(FleetFailpoints.none());
+        fleet = new Fleet(store, environment);
+    }
+
+    /** Each instance has a volume whose id has the same body. */
+    static VolumeId volumeOf(InstanceId id) {
+        return new VolumeId(id.value().replace("in_", "vo_"));
+    }
+
+    Instance register(InstanceId id, InstanceSpec spec, String incarnation) {
+        return fleet.join(id, spec, incarnation, new VolumeClaim(volumeOf(id), 0, false, SPACE));
+    }
+
+    Instance join(InstanceId id, VolumeId volume, long epoch, boolean takesOver) {
+        return fleet.join(
+                id, spec("a:1"), ids.body(), new VolumeClaim(volume, epoch, takesOver, SPACE));
     }
 
     Instance join(InstanceId id) {
-        return fleet.ready(fleet.registerInstance(id, spec("127.0.0.1:7420"), ids.body()));
+        return fleet.ready(register(id, spec("127.0.0.1:7420"), ids.body()));
     }
 
     Instance join() {
@@ -69,21 +69,8 @@ final class TestFleet implements AutoCloseable {
                 address, "here", "local", new Capacity(1000, 1L << 40, 1L << 30), Map.of());
     }
 
-    static VolumeSpec in(String tier) {
-        return new VolumeSpec("here", tier, LocalVolumes.NAME);
-    }
-
-    VolumeId register(String tier) {
-        return fleet.registerVolume(ids.volume(), in(tier)).id();
-    }
-
-    VolumeId attached(String tier, Instance node) {
-        return fleet.attach(register(tier), node).id();
-    }
-
     @Override
     public void close() {
-        fleet.close();
         store.close();
     }
 
@@ -114,15 +101,6 @@ final class TestFleet implements AutoCloseable {
         @Override
         public boolean await(Lock lock, Condition condition, Duration max) {
             return clock.await(lock, condition, max);
-        }
-    }
-
-    /** The exception of a failpoint that ends a procedure. */
-    static final class Killed extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        Killed(Enum<?> step) {
-            super("killed at " + step);
         }
     }
 }

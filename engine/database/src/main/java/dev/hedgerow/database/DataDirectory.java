@@ -6,7 +6,6 @@ import dev.hedgerow.cypher.CsvSource;
 import dev.hedgerow.database.host.Engine;
 import dev.hedgerow.database.host.GraphParts;
 import dev.hedgerow.database.host.Identity;
-import dev.hedgerow.fleet.LocalVolumes;
 import dev.hedgerow.graph.Graphs;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
@@ -31,7 +30,10 @@ import java.util.stream.Stream;
 final class DataDirectory {
     private static final Placements.Limits GRAPHS = new Placements.Limits(10_000, 10_000, 100);
 
-    /** Held, because the log manager forgets the level of a logger that nobody refers to. */
+    /**
+     * The loggers are held, because the log manager forgets the level of a logger that nobody
+     * refers to.
+     */
     private static final List<Logger> LOGGERS =
             List.of(Logger.getLogger("dev.hedgerow"), Logger.getLogger("org.apache.lucene"));
 
@@ -40,7 +42,7 @@ final class DataDirectory {
 
     private DataDirectory() {}
 
-    /** What is open. The lock is released last. */
+    /** The parts that are open. The lock is released last. */
     record Opened(FolderLock lock, Engine engine) {}
 
     static Opened open(Path data, DatabaseOptions options) {
@@ -74,8 +76,7 @@ final class DataDirectory {
         if (Files.exists(data.resolve("restored"))) {
             throw refused(data, "was restored from a backup: start 'hedgerow up' on it once");
         }
-        if (!DurableFiles.names(data.resolve("volumes")).isEmpty()
-                && DurableFiles.names(data.resolve("store")).isEmpty()) {
+        if (Identity.hasLostStore(data)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
                     "The directory %s is empty, but the database had data: restore a backup"
@@ -84,7 +85,8 @@ final class DataDirectory {
     }
 
     /**
-     * Once for the process: the native library, and no output that the program has not asked for.
+     * Loads the native library, and turns off logging that the program has not configured, once for
+     * the process.
      */
     private static void prepare(Path data) {
         PREPARATION.lock();
@@ -114,18 +116,15 @@ final class DataDirectory {
         if (cells.link().topology().isDistributed() || !cells.link().isControl()) {
             throw refused(data, "is a cell of a fleet: connect to its server");
         }
-        // without the record, an erasure would not know what a server has kept
+        // Without the record, an erasure would not know what a server has kept.
         if (store.transact(GraphParts::recorded).isEmpty()
                 && Files.exists(data.resolve("identity"))
                 && Files.exists(data.resolve("token"))) {
             throw refused(data, "is from an older server: start 'hedgerow up' on it once");
         }
         Identity identity = Identity.next(data, store, environment, _ -> false);
-        // the node's own folder, so that an erasure by either reaches the files of both
-        try (var volumes = new LocalVolumes(data.resolve("volumes"))) {
-            volumes.create(identity.volume());
-        }
-        Path files = data.resolve("volumes").resolve(identity.volume().value());
+        // A node uses the same directory, so that an erasure by either reaches the files of both.
+        Path files = identity.files(data);
         Path uploads = data.resolve("uploads");
         DurableFiles.delete(uploads);
         var _ = PrivateFolders.make(uploads);
@@ -133,7 +132,7 @@ final class DataDirectory {
                 new Queries.Settings(
                         options.graphBytes(),
                         Optional.of(files.resolve("snapshots")),
-                        // one account can use half
+                        // One account can use half of the pool.
                         2 * Math.min(options.workingBytes(), Long.MAX_VALUE / 4),
                         options.threads(),
                         Duration.ofSeconds(1),

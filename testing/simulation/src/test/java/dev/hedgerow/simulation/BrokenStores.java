@@ -1,9 +1,5 @@
 package dev.hedgerow.simulation;
 
-import dev.hedgerow.fleet.Attachment;
-import dev.hedgerow.fleet.VolumeProvider;
-import dev.hedgerow.kernel.InstanceId;
-import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Key;
 import dev.hedgerow.store.KeyRange;
 import dev.hedgerow.store.Reader;
@@ -15,7 +11,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,20 +119,6 @@ final class BrokenStores {
                             ? later.put((Key) arguments[0], arguments[1])
                             : call(tx, method, arguments);
                 });
-    }
-
-    /** Takes the holder of a volume from the registry, and ignores the manifest. */
-    static VolumeProvider withoutManifests(VolumeProvider provider) {
-        return proxy(
-                VolumeProvider.class,
-                (_, method, arguments) ->
-                        method.getName().equals("attach")
-                                ? new Attachment(
-                                        (VolumeId) arguments[0],
-                                        (InstanceId) arguments[1],
-                                        (Long) arguments[2],
-                                        Path.of("/"))
-                                : call(provider, method, arguments));
     }
 
     /** Each read of a snapshot has its own timestamp. */

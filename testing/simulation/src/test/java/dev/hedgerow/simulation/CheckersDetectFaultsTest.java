@@ -112,71 +112,23 @@ final class CheckersDetectFaultsTest {
                 .containsPattern("(is gone|was made as|began before|effects|ended wrongly)");
     }
 
-    private static Scenario fleet(
-            FleetScenario.InjectedFault injectedFault, UnaryOperator<Store> how) {
-        return new FleetScenario(injectedFault, how, UnaryOperator.identity());
-    }
-
     @Test
     void F1_fleetOnADiskThatLiesAboutSyncIsNoticed() {
-        assertThat(
-                        firstFailure(
-                                fleet(
-                                        FleetScenario.InjectedFault.STORE_SYNC,
-                                        UnaryOperator.identity())))
+        assertThat(firstFailure(new FleetScenario(true, UnaryOperator.identity())))
                 .containsPattern("(is gone|is now placed|the registry|is not found|was .*, is )");
     }
 
     @Test
     void F3_fleetWhoseReadsAreNotValidatedIsNoticed() {
-        assertThat(
-                        firstFailure(
-                                fleet(
-                                        FleetScenario.InjectedFault.NONE,
-                                        BrokenStores::withoutValidation)))
+        assertThat(firstFailure(new FleetScenario(false, BrokenStores::withoutValidation)))
                 .containsPattern(
                         "(slots of|was placed|the indexes|outlives|subgraphs|was .*, is )");
     }
 
     @Test
     void F1_slotThatIsNotTakenInTheTransactionIsNoticed() {
-        assertThat(
-                        firstFailure(
-                                fleet(
-                                        FleetScenario.InjectedFault.NONE,
-                                        BrokenStores::withoutIndexes)))
+        assertThat(firstFailure(new FleetScenario(false, BrokenStores::withoutIndexes)))
                 .containsPattern("the indexes .* lack");
-    }
-
-    @Test
-    void F7_volumesWithoutManifestsAreNoticed() {
-        assertThat(
-                        firstFailure(
-                                new FleetScenario(
-                                        FleetScenario.InjectedFault.NONE,
-                                        UnaryOperator.identity(),
-                                        BrokenStores::withoutManifests)))
-                .containsPattern("(the manifest of|was given)");
-    }
-
-    @Test
-    void F7_manifestsThatAreNotOnTheDiskAreNoticed() {
-        assertThat(
-                        firstFailure(
-                                fleet(
-                                        FleetScenario.InjectedFault.FILE_SYNC,
-                                        UnaryOperator.identity())))
-                .containsPattern("(the manifest of|was given|does not settle)");
-    }
-
-    @Test
-    void F7_volumeThatTwoProcessesHaveIsNoticed() {
-        assertThat(
-                        firstFailure(
-                                fleet(
-                                        FleetScenario.InjectedFault.FILE_LOCK,
-                                        UnaryOperator.identity())))
-                .containsPattern("was given");
     }
 
     @Test

@@ -4,6 +4,10 @@ import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceSpec;
 import dev.hedgerow.fleet.InstanceState;
 import dev.hedgerow.fleet.Volume;
+import dev.hedgerow.fleet.VolumeClaim;
+import dev.hedgerow.fleet.VolumeSpace;
+import dev.hedgerow.fleet.VolumeSpec;
+import dev.hedgerow.fleet.VolumeState;
 import dev.hedgerow.fleet.registry.FieldLimits;
 import dev.hedgerow.fleet.registry.InstanceRows;
 import dev.hedgerow.fleet.registry.RegistryRowCodec;
@@ -13,7 +17,6 @@ import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.Page;
-import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.store.Store;
 import dev.hedgerow.store.Transaction;
 import java.time.Duration;
@@ -22,8 +25,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Registers instances, records their heartbeats, and marks them as lost or returned. */
+/** Registers instances with their volumes, records their heartbeats, and marks them as lost. */
 public final class InstanceLifecycle {
+    /** The disk usage is recorded again when it has changed by this part. */
+    private static final int SPACE_PARTS = 200;
+
     private final Store store;
     private final Clock clock;
 
@@ -32,7 +38,7 @@ public final class InstanceLifecycle {
         this.clock = clock;
     }
 
-    public Instance register(InstanceId id, InstanceSpec spec, String incarnation) {
+    public Instance join(InstanceId id, InstanceSpec spec, String incarnation, VolumeClaim claim) {
         FieldLimits.text("an incarnation", incarnation);
         return store.transact(tx -> {
             Instant now = RegistryRowCodec.now(clock);
@@ -40,14 +46,46 @@ public final class InstanceLifecycle {
             if (before.isPresent() && before.get().incarnation().equals(incarnation)) {
                 return before.get();
             }
-            InstanceRows.beat(tx, id, now);
-            return InstanceRows.put(
-                    tx,
+            Instance joined =
                     before.map(row -> again(row, spec, incarnation, now))
                             .orElseGet(() ->
                                     new Instance(
-                                            id, spec, InstanceState.JOINING, 1, incarnation, now)));
+                                            id, spec, InstanceState.JOINING, 1, incarnation, now));
+            attach(tx, joined, claim);
+            InstanceRows.beat(tx, id, now);
+            return InstanceRows.put(tx, joined);
         });
+    }
+
+    private static void attach(Transaction tx, Instance node, VolumeClaim claim) {
+        var spec = new VolumeSpec(node.spec().zone(), node.spec().tier(), "local");
+        Volume row =
+                VolumeRows.find(tx, claim.id())
+                        .orElse(
+                                new Volume(
+                                        claim.id(),
+                                        spec,
+                                        VolumeState.AVAILABLE,
+                                        Optional.empty(),
+                                        0));
+        if (row.epoch() < claim.epoch()) {
+            throw HedgerowException.of(
+                    Failure.STALE_EPOCH,
+                    "The store is older than its data directory: it has the epoch %d of the volume %s, and the directory %d. Put the newer store back, or use 'hedgerow backup restore' with a new directory"
+                            .formatted(row.epoch(), row.id(), claim.epoch()));
+        }
+        InstanceId holder = row.instance().orElse(node.id());
+        if (!holder.equals(node.id())) {
+            if (!claim.takesOver()) {
+                throw HedgerowException.of(
+                        Failure.LOCKED,
+                        "volume %s is attached to instance %s; replace that instance first"
+                                .formatted(row.id(), holder));
+            }
+            InstanceRows.put(tx, InstanceRows.require(tx, holder).in(InstanceState.RETIRED));
+        }
+        VolumeRows.put(tx, row.attachedTo(node.id()));
+        VolumeRows.space(tx, row.id(), claim.space());
     }
 
     private static Instance again(
@@ -138,17 +176,22 @@ public final class InstanceLifecycle {
         return true;
     }
 
-    public void takeOver(VolumeId id, InstanceId successor) {
+    public void reportSpace(Instance node, VolumeSpace space) {
         store.transact(tx -> {
-            Volume volume = VolumeRows.require(tx, id);
-            volume.instance()
-                    .filter(holder -> !holder.equals(successor))
-                    .ifPresent(holder -> {
-                        InstanceRows.put(
-                                tx, InstanceRows.require(tx, holder).in(InstanceState.RETIRED));
-                        VolumeRows.put(tx, volume.available());
-                    });
-            return id;
+            for (Volume volume : VolumeRows.of(tx, node.id())) {
+                if (VolumeRows.space(tx, volume.id())
+                        .filter(before -> isSimilar(before, space))
+                        .isEmpty()) {
+                    VolumeRows.space(tx, volume.id(), space);
+                }
+            }
+            return space;
         });
+    }
+
+    /** A small difference is not worth a write on each heartbeat. */
+    private static boolean isSimilar(VolumeSpace before, VolumeSpace now) {
+        return before.bytes() == now.bytes()
+                && Math.abs(before.freeBytes() - now.freeBytes()) < now.bytes() / SPACE_PARTS;
     }
 }

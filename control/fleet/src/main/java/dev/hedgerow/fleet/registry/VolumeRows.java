@@ -34,7 +34,8 @@ public final class VolumeRows {
                 .orElseThrow(() ->
                         HedgerowException.of(
                                 Failure.VOLUME_NOT_FOUND,
-                                "there is no volume %s; register it first".formatted(id)));
+                                "there is no volume %s; a node registers its volume when it starts"
+                                        .formatted(id)));
     }
 
     /** A volume that another row refers to. If it is missing, the registry is damaged. */

@@ -1,4 +1,4 @@
-/** Keys, codecs and secondary indexes of the fleet's registry, and the manifest on each volume. */
+/** Keys, codecs and secondary indexes of the fleet's registry. */
 @NullMarked
 package dev.hedgerow.fleet.registry;
 

@@ -2,7 +2,6 @@ package dev.hedgerow.database.host;
 
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.InstanceState;
-import dev.hedgerow.fleet.LocalVolumes;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
@@ -27,13 +26,38 @@ import java.util.function.Predicate;
  *
  * <p>The store has the identity of the node that created it. A data folder from a backup has no
  * file, and its node continues as that one, unless its cluster has removed it.
+ *
+ * @param incarnation 0 until a process has opened the store
+ * @param epoch of the volume, written after the store has it; 0 if no node has recorded one
  */
-public record Identity(InstanceId instance, VolumeId volume, long incarnation) {
+public record Identity(InstanceId instance, VolumeId volume, long incarnation, long epoch) {
     private static final Subspace NODE = new Subspace(21, "node");
     private static final String FILE = "identity";
 
+    public Identity(InstanceId instance, VolumeId volume, long incarnation) {
+        this(instance, volume, incarnation, 0);
+    }
+
+    public Identity withEpoch(long next) {
+        return new Identity(instance, volume, incarnation, next);
+    }
+
+    /** Returns the directory of the volume's derived files, and creates it if it is missing. */
+    public Path files(Path data) {
+        Path directory =
+                data.toAbsolutePath().normalize().resolve("volumes").resolve(volume.value());
+        DurableFiles.make(directory);
+        return directory;
+    }
+
+    /** Whether the store of a data directory is empty, although a process has opened it before. */
+    public static boolean hasLostStore(Path data) {
+        return DurableFiles.names(data.resolve("store")).isEmpty()
+                && read(data).filter(identity -> identity.incarnation > 0).isPresent();
+    }
+
     /**
-     * The identity for this start.
+     * Returns the identity for this start, and writes it to the file.
      *
      * @param isGivenUp whether the earlier one must be replaced
      */
@@ -45,26 +69,28 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation) {
             before = new Identity(ids.instance(), ids.volume(), 0);
         }
         long time = store.time().toEpochMilli();
-        // two processes never have the same one, also if a backup was restored
+        // Two processes never have the same incarnation, even if a backup was restored.
         var next =
                 new Identity(
-                        before.instance, before.volume, Math.max(time, before.incarnation + 1));
+                        before.instance,
+                        before.volume,
+                        Math.max(time, before.incarnation + 1),
+                        before.epoch);
         next.write(data);
         return next;
     }
 
-    /** Whether its cluster has removed it. */
-    public boolean isRetired(Path data, Store store, Environment environment) {
-        var volumes = new LocalVolumes(data.resolve("volumes"));
-        try (var fleet = new Fleet(store, environment, volumes);
-                var now = store.snapshot()) {
-            return fleet.instance(now, instance)
+    /** Whether the cluster has removed this instance. */
+    public boolean isRetired(Store store, Environment environment) {
+        try (var now = store.snapshot()) {
+            return new Fleet(store, environment)
+                    .instance(now, instance)
                     .filter(row -> row.state() == InstanceState.RETIRED)
                     .isPresent();
         }
     }
 
-    /** The identity of a new node, which joins a cluster. */
+    /** Creates the identity of a new node, which joins a cluster. */
     public static Identity create(Path data, Environment environment) {
         return read(data)
                 .orElseGet(() -> {
@@ -97,7 +123,7 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation) {
                 new InstanceId(row.string(0)), new VolumeId(row.string(1)), row.number(2));
     }
 
-    /** The identity in a data folder; empty before the first start. */
+    /** Reads the identity of a data directory, which has none before the first start. */
     public static Optional<Identity> read(Path data) {
         Path file = data.resolve(FILE);
         if (!Files.exists(file)) {
@@ -109,7 +135,9 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation) {
                     new Identity(
                             new InstanceId(words[0]),
                             new VolumeId(words[1]),
-                            Long.parseLong(words[2])));
+                            Long.parseLong(words[2]),
+                            // Earlier builds wrote no epoch.
+                            words.length > 3 ? Long.parseLong(words[3]) : 0));
         } catch (IOException | RuntimeException e) {
             throw HedgerowException.causedBy(
                     e, Failure.CORRUPT, "%s is not as it was written".formatted(file));
@@ -119,8 +147,8 @@ public record Identity(InstanceId instance, VolumeId volume, long incarnation) {
     public void write(Path data) {
         DurableFiles.write(
                 data.resolve(FILE),
-                "%s %s %d\n"
-                        .formatted(instance, volume, incarnation)
+                "%s %s %d %d\n"
+                        .formatted(instance, volume, incarnation, epoch)
                         .getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -21,14 +21,12 @@ import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Heartbeat;
 import dev.hedgerow.fleet.Instance;
 import dev.hedgerow.fleet.InstanceSpec;
-import dev.hedgerow.fleet.LocalVolumes;
-import dev.hedgerow.fleet.Volume;
-import dev.hedgerow.fleet.VolumeSpec;
+import dev.hedgerow.fleet.VolumeClaim;
+import dev.hedgerow.fleet.VolumeSpace;
 import dev.hedgerow.graph.DeletedGraphs;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.VolumeId;
 import dev.hedgerow.query.Queries;
 import dev.hedgerow.server.cell.CellClient;
 import dev.hedgerow.server.status.Liveness;
@@ -79,19 +77,16 @@ public final class Node implements AutoCloseable {
         cluster = ClusterStart.member(configuration, environment);
         store = new StartupStore(store(configuration, environment));
         Identity identity = identity(configuration.data(), store, environment);
-        var volumes = new LocalVolumes(configuration.data().resolve("volumes"));
-        fleet = new Fleet(store, environment, volumes);
+        fleet = new Fleet(store, environment);
         var restoredDataFolder = new RestoredDataFolder(configuration.data());
         if (restoredDataFolder.isDue()) {
             restoredDataFolder.fence(store);
-            volumes.create(identity.volume());
         }
         cellClient = new CellClient(environment);
         cells =
                 new CellStart(configuration, store, cellClient, environment)
                         .open(identity, restoredDataFolder.isDue());
-        Instance joined = register(identity, spec(configuration, address));
-        Volume volume = attach(identity.volume(), joined, configuration.cell());
+        Instance joined = join(identity, configuration, address);
         id = cluster.map(Cluster::id).orElse(identity.instance().value());
         models = models(configuration, environment);
         database =
@@ -99,7 +94,7 @@ public final class Node implements AutoCloseable {
                         store,
                         cells,
                         configuration.data().resolve("uploads"),
-                        settings(configuration, fleet.folder(volume)),
+                        settings(configuration, identity.files(configuration.data())),
                         environment);
         Engine engine = database.engine();
         queries = engine.queries();
@@ -124,14 +119,14 @@ public final class Node implements AutoCloseable {
         meters =
                 new NodeMeters(
                         store, engine.graphs(), queries, engine.operations(), deleted, environment);
-        heartbeat = startHeartbeat(fleet.ready(joined));
+        heartbeat = startHeartbeat(fleet.ready(joined), configuration.data());
         cellHeartbeat = new CellHeartbeat(configuration, core, fleet, joined.id());
         cellHeartbeat.start(features.placement(), cellClient);
         store.endStartup();
         hasStarted = true;
     }
 
-    /** A restored copy of a member that its cluster has removed needs a new one. */
+    /** A restored copy of a member that its cluster has removed needs a new identity. */
     static Identity identity(Path data, Store store, Environment environment) {
         return Identity.next(
                 data,
@@ -140,7 +135,7 @@ public final class Node implements AutoCloseable {
                 before ->
                         new RestoredDataFolder(data).isDue()
                                 && !ClusterSetup.isMember(data)
-                                && before.isRetired(data, store, environment));
+                                && before.isRetired(store, environment));
     }
 
     private List<Route> routes(Path data) {
@@ -153,9 +148,20 @@ public final class Node implements AutoCloseable {
                         features.collect(Feature::routes)));
     }
 
-    private Instance register(Identity identity, InstanceSpec spec) {
-        return fleet.registerInstance(
-                identity.instance(), spec, Long.toString(identity.incarnation()));
+    private Instance join(Identity identity, NodeConfiguration configuration, String address) {
+        Instance joined =
+                fleet.join(
+                        identity.instance(),
+                        spec(configuration, address),
+                        Long.toString(identity.incarnation()),
+                        new VolumeClaim(
+                                identity.volume(),
+                                identity.epoch(),
+                                configuration.cell().isOnVolume(),
+                                VolumeSpace.of(configuration.data())));
+        // The file follows the commit, so that no crash leaves it ahead of the store.
+        identity.withEpoch(fleet.volume(identity.volume()).epoch()).write(configuration.data());
+        return joined;
     }
 
     private Egress egress(NodeConfiguration configuration) {
@@ -177,10 +183,11 @@ public final class Node implements AutoCloseable {
                 environment);
     }
 
-    private Heartbeat startHeartbeat(Instance self) {
+    private Heartbeat startHeartbeat(Instance self, Path data) {
         return fleet.startHeartbeat(
                 self,
                 () -> cluster.map(Cluster::heard).orElse(List.of(self.id())),
+                () -> VolumeSpace.of(data),
                 () -> LOG.log(Level.ERROR, DEPOSED));
     }
 
@@ -193,22 +200,6 @@ public final class Node implements AutoCloseable {
         Store replica = cluster.get().open(options);
         ClusterStart.compareSettings(configuration, cluster.get());
         return replica;
-    }
-
-    private Volume attach(VolumeId id, Instance joined, CellOptions cell) {
-        if (store.transact(tx -> fleet.volume(tx, id)).isEmpty()) {
-            var _ =
-                    fleet.registerVolume(
-                            id,
-                            new VolumeSpec(
-                                    joined.spec().zone(), joined.spec().tier(), LocalVolumes.NAME));
-        }
-        if (cell.isOnVolume()) {
-            fleet.takeOver(id, joined.id());
-        }
-        Volume volume = fleet.attach(id, joined);
-        var _ = fleet.reportSpace(volume.id());
-        return volume;
     }
 
     /** Loads the Cypher grammar in the background, so that the first query does not wait for it. */
@@ -266,17 +257,17 @@ public final class Node implements AutoCloseable {
                 Map.of());
     }
 
-    /** The id of its cluster, or its own if it runs alone. */
+    /** Returns the id of the node's cluster, or that of the instance if the node runs alone. */
     public String id() {
         return id;
     }
 
-    /** The id of its cluster; empty if it runs alone. */
+    /** Returns the id of the node's cluster, which is empty if the node runs alone. */
     public Optional<String> cluster() {
         return cluster.map(Cluster::id);
     }
 
-    /** Its cluster; empty if it runs alone. */
+    /** Returns the node's cluster, which is empty if the node runs alone. */
     public Optional<Cluster> membership() {
         return cluster;
     }
@@ -286,7 +277,7 @@ public final class Node implements AutoCloseable {
         return cluster.map(Cluster::lag);
     }
 
-    /** Does not block. */
+    /** This call does not block. */
     public Liveness.Vitals vitals() {
         return new Liveness.Vitals(queries.load().stalled(), store.writeFailure(), lag());
     }
@@ -307,7 +298,7 @@ public final class Node implements AutoCloseable {
         cluster.orElseThrow().certify(names);
     }
 
-    /** Its connections to other cells. */
+    /** Returns the node's connections to other cells. */
     public CellClient cellClient() {
         return cellClient;
     }
@@ -374,11 +365,10 @@ public final class Node implements AutoCloseable {
         cellHeartbeat.close();
         features.all().reversed().forEach(Feature::close);
         meters.close();
-        // operations call other cells and models until they have stopped
+        // Operations call other cells and models until they have stopped.
         database.engine().stop();
         cellClient.close();
         models.close();
         database.close();
-        fleet.close();
     }
 }

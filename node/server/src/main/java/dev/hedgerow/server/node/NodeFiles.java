@@ -1,6 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.core.AccessTokens;
+import dev.hedgerow.database.host.Identity;
 import dev.hedgerow.kernel.DurableFiles;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.FolderLock;
@@ -88,18 +89,13 @@ public final class NodeFiles {
         checkStore();
     }
 
-    /**
-     * Fails if the store was deleted. A node creates its volume after its store, so a folder with a
-     * volume is not new.
-     */
+    /** Fails if the store was deleted. */
     private void checkStore() {
-        Path store = data.resolve("store");
-        if (!DurableFiles.names(data.resolve("volumes")).isEmpty()
-                && DurableFiles.names(store).isEmpty()) {
+        if (Identity.hasLostStore(data)) {
             throw HedgerowException.of(
                     Failure.CORRUPT,
                     "The directory %s is empty, but this node had data; restore a backup, or choose a new directory with --data"
-                            .formatted(store));
+                            .formatted(data.resolve("store")));
         }
     }
 

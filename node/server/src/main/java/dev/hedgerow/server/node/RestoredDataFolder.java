@@ -77,9 +77,9 @@ public final class RestoredDataFolder {
                                 scratch.resolve("backup"),
                                 environment);
                 DurableFiles.delete(scratch.resolve("store"));
-                // the fleet knows this member as a running instance, unlike a founder that was
-                // removed
-                Identity.read(member).ifPresent(identity -> identity.write(data));
+                // The fleet knows this member as a running instance, unlike a founder that was
+                // removed. A recovered store may be older than the member's directory.
+                Identity.read(member).ifPresent(identity -> identity.withEpoch(0).write(data));
                 ClusterSetup.copySecret(member, data);
                 var _ = install(scratch.resolve("backup"), data, revokesTokens);
                 return result;
@@ -106,7 +106,7 @@ public final class RestoredDataFolder {
 
     private static Backup install(Path backup, Path data, boolean revokesTokens) {
         Backup found = Backups.verify(backup);
-        // before the store, so that no crash leaves a store that starts without it
+        // The mark comes first, so that no crash leaves a store that starts without it.
         String text = found.stamp() + "\n" + (revokesTokens ? REVOKE + "\n" : "");
         DurableFiles.write(data.resolve(MARK), text.getBytes(StandardCharsets.US_ASCII));
         return Backups.restore(backup, data.resolve("store"));

@@ -125,7 +125,11 @@ public final class VolumeStart {
                     "%s is a member of a cluster: start it with --data, and without --on-volume"
                             .formatted(mount.data()));
         }
-        new Identity(self, volume, before.map(Identity::incarnation).orElse(0L))
+        new Identity(
+                        self,
+                        volume,
+                        before.map(Identity::incarnation).orElse(0L),
+                        before.map(Identity::epoch).orElse(0L))
                 .write(mount.data());
     }
 

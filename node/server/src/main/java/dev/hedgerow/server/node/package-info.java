@@ -6,7 +6,8 @@
  *
  * <pre>
  * store/      all data
- * volumes/    the volumes of this node, a directory each
+ * identity    the ids of the instance and its volume, the incarnation and the volume's epoch
+ * volumes/    files that are derived from the store; a start creates the directory if it is missing
  * token       the administrator's access token, readable by the owner only
  * logs/       rotated log files
  * uploads/    files of forms while they are read, and rows of loads while they are sorted

@@ -3,6 +3,8 @@ package dev.hedgerow.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hedgerow.database.host.Identity;
+import dev.hedgerow.kernel.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +63,10 @@ class NodeFilesTest {
     @Test
     void deletedStoreIsNotReplacedByANewOne() throws IOException {
         start();
-        Files.createDirectory(data.resolve("volumes/vo_1"));
+        // A node that joins a cluster has an identity before it has a store.
+        Identity joining = Identity.create(data, Environment.system());
+        start();
+        new Identity(joining.instance(), joining.volume(), 1).write(data);
 
         assertThatThrownBy(this::start)
                 .hasMessageContaining("store is empty, but this node had data");

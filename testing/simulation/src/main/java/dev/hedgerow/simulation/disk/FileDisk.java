@@ -20,7 +20,6 @@ public final class FileDisk extends DiskFaults {
     private final RandomGenerator random;
     private final Inode.Folder root = new Inode.Folder();
     private final List<UnsyncedNames> unsynced = new ArrayList<>();
-    private boolean locksLie;
 
     /**
      * A change of the names in a folder that is not durable yet.
@@ -48,11 +47,6 @@ public final class FileDisk extends DiskFaults {
         return new Mount(this);
     }
 
-    /** Sets whether the disk grants a lock to every caller. */
-    public void locksLie(boolean lie) {
-        locksLie = lie;
-    }
-
     /** The content of a file as all processes see it; empty if it does not exist. For checks. */
     public Optional<byte[]> content(Path path) {
         return find(path) instanceof Inode.File file
@@ -65,17 +59,6 @@ public final class FileDisk extends DiskFaults {
         return find(path) instanceof Inode.Folder folder
                 ? List.copyOf(folder.live.keySet())
                 : List.of();
-    }
-
-    /** The process that has locked a file. For checks. */
-    public Optional<Mount> locker(Path path) {
-        return find(path) instanceof Inode.File file
-                ? Optional.ofNullable(file.locker)
-                : Optional.empty();
-    }
-
-    boolean locksLie() {
-        return locksLie;
     }
 
     long freeBytes() {
@@ -173,22 +156,5 @@ public final class FileDisk extends DiskFaults {
                 yield java.util.Arrays.copyOf(file.live, Math.max(length, safe));
             }
         };
-    }
-
-    /** A process of the machine ends. Its locks are released. */
-    void unlock(Mount machine) {
-        unlock(machine, root);
-    }
-
-    private static void unlock(Mount machine, Inode inode) {
-        switch (inode) {
-            case Inode.File file -> {
-                if (file.locker == machine) {
-                    file.locker = null;
-                }
-            }
-            case Inode.Folder folder ->
-                    folder.live.values().forEach(inside -> unlock(machine, inside));
-        }
     }
 }

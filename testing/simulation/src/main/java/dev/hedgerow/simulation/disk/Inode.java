@@ -12,9 +12,6 @@ sealed interface Inode {
 
         /** The processes with unsynced writes. */
         @Nullable Mount writer;
-
-        /** The process that has the lock. */
-        @Nullable Mount locker;
     }
 
     /** A folder with its names. */

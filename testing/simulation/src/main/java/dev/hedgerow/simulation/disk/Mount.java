@@ -12,8 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The disk as one machine sees it, over all runs of the machine. A process of the machine owns its
- * locks.
+ * The disk as one machine sees it, over all runs of the machine.
  */
 public final class Mount extends FileSystem {
     private final FileDisk disk;
@@ -42,14 +41,8 @@ public final class Mount extends FileSystem {
         return new MountPath(this, Path.of("/"));
     }
 
-    /** The process ends. Its locks are released, and its unsynced writes stay in the page cache. */
-    public void kill() {
-        disk.unlock(this);
-    }
-
     /** The machine loses power. Unsynced writes may be lost. */
     public void crash() {
-        kill();
         disk.crash(this);
     }
 

@@ -5,14 +5,12 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** An open file, or a folder that is opened for a sync. */
 final class MountChannel extends FileChannel {
@@ -21,7 +19,6 @@ final class MountChannel extends FileChannel {
     private final boolean synced;
     private final boolean appends;
     private long position;
-    private boolean locked;
 
     MountChannel(Mount mount, Inode inode, Set<? extends OpenOption> options) {
         this.mount = mount;
@@ -122,57 +119,16 @@ final class MountChannel extends FileChannel {
     }
 
     @Override
-    public @Nullable FileLock tryLock(long from, long size, boolean shared) {
-        Inode.File file = file();
-        if (mount.disk().locksLie()) {
-            return new Whole(this);
-        }
-        if (file.locker == mount) {
-            throw new OverlappingFileLockException();
-        }
-        if (file.locker != null) {
-            return null;
-        }
-        file.locker = mount;
-        locked = true;
-        return new Whole(this);
-    }
-
-    private void unlock() {
-        if (locked) {
-            file().locker = null;
-            locked = false;
-        }
+    public FileLock tryLock(long from, long size, boolean shared) {
+        throw new UnsupportedOperationException("a lock");
     }
 
     @Override
-    protected void implCloseChannel() {
-        unlock();
-    }
-
-    /** A lock on the complete file. */
-    private static final class Whole extends FileLock {
-        private final MountChannel channel;
-
-        Whole(MountChannel channel) {
-            super(channel, 0, Long.MAX_VALUE, false);
-            this.channel = channel;
-        }
-
-        @Override
-        public boolean isValid() {
-            return channel.locked;
-        }
-
-        @Override
-        public void release() {
-            channel.unlock();
-        }
-    }
+    protected void implCloseChannel() {}
 
     @Override
     public FileLock lock(long from, long size, boolean shared) {
-        throw new UnsupportedOperationException("a lock that waits");
+        throw new UnsupportedOperationException("a lock");
     }
 
     @Override

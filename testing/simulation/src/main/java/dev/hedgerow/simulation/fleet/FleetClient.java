@@ -2,19 +2,15 @@ package dev.hedgerow.simulation.fleet;
 
 import dev.hedgerow.fleet.Fleet;
 import dev.hedgerow.fleet.Instance;
-import dev.hedgerow.fleet.VolumeSpec;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
-import dev.hedgerow.kernel.VolumeId;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** A client at one instance: it places and removes graphs, and attaches volumes. */
+/** A client at one instance: it places and removes graphs, and renews its heartbeat. */
 final class FleetClient {
 
     /** Errors after which the outcome is unknown, or the request can be repeated. */
@@ -40,30 +36,22 @@ final class FleetClient {
 
     private final String name;
     private final ClientHistory clientHistory;
-    private final SharedParts sharedParts;
+    private final ReadChecker readChecker;
     private final RandomGenerator random;
-
-    /** The parts that all clients of a run share. */
-    record SharedParts(List<VolumeId> volumes, ReadChecker glance) {}
 
     FleetClient(
             String name,
             ClientHistory clientHistory,
-            SharedParts sharedParts,
+            ReadChecker readChecker,
             RandomGenerator random) {
         this.name = name;
         this.clientHistory = clientHistory;
-        this.sharedParts = sharedParts;
+        this.readChecker = readChecker;
         this.random = random;
     }
 
     /** The current process of an instance. */
-    record Session(
-            Fleet fleet,
-            RemoteStore store,
-            Instance me,
-            Environment environment,
-            InstanceMachine host) {}
+    record Session(Fleet fleet, RemoteStore store, Instance me, Environment environment) {}
 
     String name() {
         return name;
@@ -72,7 +60,7 @@ final class FleetClient {
     /** Sends requests until its thread ends. */
     void work(Session session) {
         while (true) {
-            // in bursts, so that requests are concurrent
+            // Requests come in bursts, so that they are concurrent.
             long pause = random.nextInt(4) > 0 ? 4_000_000L : 6_000_000_000L;
             session.environment().clock().sleep(Duration.ofNanos(random.nextLong(pause)));
             attempt(() -> act(session));
@@ -91,53 +79,15 @@ final class FleetClient {
     }
 
     private void act(Session session) {
-        var fleet = session.fleet();
         switch (random.nextInt(20)) {
-            case 7, 8, 9 -> attach(session, volume());
-            case 13 -> sharedParts.glance().volumesOf(session);
-            case 10, 11, 14, 15 -> sharedParts.glance().write(session, fleet.volume(volume()));
+            case 0, 1, 2, 3, 4, 5, 6 -> readChecker.heartbeat(session);
+            case 7 -> readChecker.volumesOf(session);
             default -> {
                 var client =
                         new PlacementClient(
                                 session.store(), session.environment(), clientHistory, random);
                 client.found();
                 client.act();
-            }
-        }
-    }
-
-    private VolumeId volume() {
-        return sharedParts.volumes().get(random.nextInt(sharedParts.volumes().size()));
-    }
-
-    private void attach(Session session, VolumeId volume) {
-        var tier =
-                FleetWorkload.TIERS.get(
-                        sharedParts.volumes().indexOf(volume) % FleetWorkload.TIERS.size());
-        var _ =
-                session.fleet()
-                        .registerVolume(volume, new VolumeSpec("here", tier.name(), "local"));
-        try {
-            var _ = session.fleet().attach(volume, session.me());
-        } catch (HedgerowException e) {
-            sharedParts.glance().checkOtherOwner(session, volume, e);
-            throw e;
-        }
-    }
-
-    /** Completes the state of its volumes at the end. */
-    void tidy(Session session, RegistrySnapshot registrySnapshot) {
-
-        for (VolumeId volume : sharedParts.volumes()) {
-            var row = Optional.ofNullable(registrySnapshot.volumes().get(volume.value()));
-            var holder = row.flatMap(RegistrySnapshot.Volume::instance);
-            if (holder.isEmpty() || holder.get().equals(session.me().id().value())) {
-                if (!session.host().settledVolumes().contains(volume)) {
-                    attempt(() -> {
-                        attach(session, volume);
-                        session.host().settledVolumes().add(volume);
-                    });
-                }
             }
         }
     }

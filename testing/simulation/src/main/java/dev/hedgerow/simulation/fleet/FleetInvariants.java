@@ -1,7 +1,6 @@
 package dev.hedgerow.simulation.fleet;
 
 import dev.hedgerow.cells.Tier;
-import dev.hedgerow.fleet.VolumeState;
 import dev.hedgerow.kernel.CommitTimestamp;
 import dev.hedgerow.kernel.HedgerowException;
 import dev.hedgerow.simulation.InvariantViolation;
@@ -15,13 +14,11 @@ import java.util.TreeMap;
 /** Invariants that must hold after each transaction. */
 final class FleetInvariants {
     private final Map<String, Tier> tiers = new TreeMap<>();
-    private final DiskInspector diskInspector;
     private final TreeMap<CommitTimestamp, RegistrySnapshot> known = new TreeMap<>();
     private long looks;
 
-    FleetInvariants(List<Tier> tiers, DiskInspector diskInspector) {
+    FleetInvariants(List<Tier> tiers) {
         tiers.forEach(tier -> this.tiers.put(tier.name(), tier));
-        this.diskInspector = diskInspector;
     }
 
     /** The number of checked timestamps. */
@@ -37,7 +34,7 @@ final class FleetInvariants {
         try {
             check(store, at);
         } catch (HedgerowException e) {
-            // the store is down, so there is nothing to check
+            // The store is down, so there is nothing to check.
             looks--;
         }
     }
@@ -57,10 +54,6 @@ final class FleetInvariants {
             checkStep(before.getValue(), registrySnapshot);
         }
         known.put(at, registrySnapshot);
-        var manifests = diskInspector.manifests();
-        RegistrySnapshot newest = read(store, store.lastCommitted());
-        manifests.forEach(
-                (volume, manifest) -> checkManifest(volume, manifest, registrySnapshot, newest));
     }
 
     /** The registry at one timestamp. */
@@ -94,13 +87,14 @@ final class FleetInvariants {
 
         InvariantViolation.unless(
                 volume.isLive() == volume.instance().isPresent(), "volume %s is %s", id, volume);
-        volume.instance()
-                .ifPresent(by ->
-                        InvariantViolation.unless(
-                                registrySnapshot.instances().containsKey(by),
-                                "volume %s is at %s, which is not there",
-                                id,
-                                by));
+        // One transaction writes both rows, so their epochs are equal.
+        var holder = volume.instance().map(registrySnapshot.instances()::get);
+        InvariantViolation.unless(
+                holder.filter(row -> row.epoch() == volume.epoch()).isPresent(),
+                "the registry has volume %s as %s, and its instance as %s",
+                id,
+                volume,
+                holder);
     }
 
     private Tier tier(String name) {
@@ -216,32 +210,6 @@ final class FleetInvariants {
                             row,
                             now);
                 });
-    }
-
-    /**
-     * Checks manifests. The registry is read before the disk: a manifest is never ahead of the
-     * newest row, and never older than a row in the state attached.
-     */
-    private static void checkManifest(
-            String id,
-            DiskInspector.Manifest manifest,
-            RegistrySnapshot then,
-            RegistrySnapshot newest) {
-        var now = newest.volumes().get(id);
-        InvariantViolation.unless(
-                manifest.epoch() == 0 || (now != null && manifest.epoch() <= now.epoch()),
-                "the manifest of %s says %s, and the registry %s",
-                id,
-                manifest,
-                now);
-        var row = then.volumes().get(id);
-        boolean attached = row != null && row.state() == VolumeState.ATTACHED;
-        InvariantViolation.unless(
-                !attached || manifest.epoch() >= java.util.Objects.requireNonNull(row).epoch(),
-                "the manifest of %s contains %s, but the registry contained %s",
-                id,
-                manifest,
-                row);
     }
 
     /** All rows as text, for messages. */

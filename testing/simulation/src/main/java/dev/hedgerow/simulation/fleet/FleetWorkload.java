@@ -8,10 +8,8 @@ import dev.hedgerow.kernel.Clock;
 import dev.hedgerow.kernel.Ids;
 import dev.hedgerow.kernel.InstanceId;
 import dev.hedgerow.kernel.VolumeId;
-import dev.hedgerow.simulation.InvariantViolation;
 import dev.hedgerow.simulation.Machine;
 import dev.hedgerow.simulation.Workload;
-import dev.hedgerow.simulation.disk.FileDisk;
 import dev.hedgerow.simulationruntime.SimulatedWorld;
 import dev.hedgerow.store.Store;
 import java.time.Duration;
@@ -32,7 +30,6 @@ final class FleetWorkload implements Workload {
     static final int GRAPHS_MAX = 6;
 
     private static final int INSTANCES = 3;
-    private static final int VOLUMES = 5;
     private static final Duration JUMP = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofSeconds(3);
     private static final Phases PHASES = new Phases(5, Duration.ofSeconds(15), PAUSE, 200);
@@ -42,13 +39,11 @@ final class FleetWorkload implements Workload {
     private final Machine machine;
     private final Clock clock;
     private final RandomGenerator random;
-    private final FileDisk disk;
     private final RemoteStore.Network network = new RemoteStore.Network();
     private final ClientHistory clientHistory = new ClientHistory();
     private final List<VolumeId> volumes = new ArrayList<>();
     private final List<InstanceId> instances = new ArrayList<>();
     private final List<InstanceMachine> hosts = new ArrayList<>();
-    private final DiskInspector diskInspector;
     private final FleetInvariants fleetInvariants;
     private boolean calm;
     private int fates;
@@ -56,31 +51,20 @@ final class FleetWorkload implements Workload {
     FleetWorkload(SimulatedWorld world, FleetScenario scenario) {
         this.scenario = scenario;
         this.world = world;
-        machine =
-                new Machine(world, scenario.lie() == FleetScenario.InjectedFault.STORE_SYNC, JUMP);
+        machine = new Machine(world, scenario.syncLies(), JUMP);
         clock = world.outside().clock();
         random = world.random();
-        disk = new FileDisk(clock, world.random());
-        disk.syncLies(scenario.lie() == FleetScenario.InjectedFault.FILE_SYNC);
-        disk.locksLie(scenario.lie() == FleetScenario.InjectedFault.FILE_LOCK);
-        disk.latency(Duration.ofMillis(3));
-        diskInspector = new DiskInspector(disk, volumes);
-        fleetInvariants = new FleetInvariants(TIERS, diskInspector);
+        fleetInvariants = new FleetInvariants(TIERS);
         people();
     }
 
     private void people() {
         var ids = new Ids(machine.node().environment());
-        for (int i = 0; i < VOLUMES; i++) {
-            volumes.add(ids.volume());
-        }
         for (int i = 0; i < INSTANCES; i++) {
             instances.add(ids.instance());
+            volumes.add(ids.volume());
         }
-        var sharedParts =
-                new FleetClient.SharedParts(
-                        volumes, new ReadChecker(network, diskInspector, instances));
-        var ground = new InstanceMachine.SharedParts(network, diskInspector, scenario.provider());
+        var readChecker = new ReadChecker(network, instances);
         for (int i = 0; i <= INSTANCES; i++) {
             var clerks = new ArrayList<FleetClient>();
             for (int clerk = 0; clerk < 2; clerk++) {
@@ -88,17 +72,17 @@ final class FleetWorkload implements Workload {
                         new FleetClient(
                                 "clerk-%d-%d".formatted(i, clerk),
                                 clientHistory,
-                                sharedParts,
+                                readChecker,
                                 world.random()));
             }
-            // the last machine runs as the first instance too
+            // The last machine runs as the first instance too.
             hosts.add(
                     new InstanceMachine(
                             world.node("host-" + i),
-                            disk.mount(),
                             instances.get(i % INSTANCES),
+                            volumes.get(i % INSTANCES),
                             clerks,
-                            ground,
+                            network,
                             world.random()));
         }
     }
@@ -114,8 +98,6 @@ final class FleetWorkload implements Workload {
             fates++;
             world.outside().threads().start("restarts", () -> restartAtRandom(instanceMachine));
         }
-        fates++;
-        world.outside().threads().start("disk-faults", this::varyDisk);
     }
 
     @Override
@@ -133,17 +115,6 @@ final class FleetWorkload implements Workload {
         network.lead(
                 new RemoteStore.Server(
                         seen, now, () -> machine.node().environment(), fleetInvariants));
-    }
-
-    /** Makes the disk full or slow at random times. */
-    private void varyDisk() {
-        while (!calm) {
-            disk.full(random.nextInt(5) == 0);
-            disk.latency(Duration.ofNanos(random.nextLong(20_000_000)));
-            clock.sleep(Duration.ofNanos(random.nextLong(4_000_000_000L)));
-        }
-        disk.full(false);
-        fates--;
     }
 
     /** Starts and stops a machine at random times. */
@@ -164,8 +135,7 @@ final class FleetWorkload implements Workload {
     @Override
     public Settlement settle(Store store) {
         work(store);
-        var last = hosts.subList(0, INSTANCES);
-        last.forEach(instanceMachine -> instanceMachine.start(false));
+        hosts.subList(0, INSTANCES).forEach(instanceMachine -> instanceMachine.start(false));
 
         return new Settlement() {
             private RegistrySnapshot read() {
@@ -183,14 +153,6 @@ final class FleetWorkload implements Workload {
             }
 
             @Override
-            public void advance() {
-                RegistrySnapshot now = read();
-                for (InstanceMachine host : last) {
-                    host.session().ifPresent(session -> FleetWorkload.settle(host, session, now));
-                }
-            }
-
-            @Override
             public void check() {
                 FleetWorkload.this.check(read());
             }
@@ -200,45 +162,14 @@ final class FleetWorkload implements Workload {
     private void check(RegistrySnapshot registrySnapshot) {
         clientHistory.check(registrySnapshot);
         fleetInvariants.checkAll();
-        checkDisks(registrySnapshot);
         machine.close();
     }
 
-    private static void settle(
-            InstanceMachine instanceMachine,
-            FleetClient.Session session,
-            RegistrySnapshot registrySnapshot) {
-
-        session.environment()
-                .threads()
-                .start(
-                        "tidy",
-                        () -> instanceMachine.clerks().getFirst().tidy(session, registrySnapshot));
-    }
-
     private boolean isAtRest(RegistrySnapshot registrySnapshot) {
-        return registrySnapshot.volumes().size() == VOLUMES
+        return registrySnapshot.volumes().size() == INSTANCES
                 && registrySnapshot.volumes().values().stream()
                         .allMatch(row -> row.state() == VolumeState.ATTACHED)
                 && registrySnapshot.instances().values().stream()
                         .allMatch(row -> row.state() == InstanceState.READY);
-    }
-
-    /** Checks that every volume is attached as the registry says. */
-    private void checkDisks(RegistrySnapshot registrySnapshot) {
-        for (VolumeId volume : volumes) {
-            var row =
-                    java.util.Objects.requireNonNull(
-                            registrySnapshot.volumes().get(volume.value()));
-            var manifest = diskInspector.manifest(volume);
-            InvariantViolation.unless(
-                    manifest.isPresent()
-                            && manifest.get().epoch() == row.epoch()
-                            && manifest.get().instance().equals(row.instance()),
-                    "the manifest of %s says %s, and the registry %s",
-                    volume,
-                    manifest,
-                    row);
-        }
     }
 }
