@@ -8,7 +8,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
 import dev.hedgerow.core.Call;
 import dev.hedgerow.egress.AllowedHosts;
-import dev.hedgerow.egress.HttpCall;
+import dev.hedgerow.egress.OutboundCall;
 import dev.hedgerow.kernel.Environment;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -61,7 +61,7 @@ final class ProviderClient implements HTTPRequestSender, ResourceRetriever {
                     "%s must use https, because it is not on this machine".formatted(url));
         }
         byte[] body = Objects.toString(request.getBody(), "").getBytes(StandardCharsets.UTF_8);
-        try (var call = HttpCall.within(ANSWER_MAX, hosts, environment)) {
+        try (var call = OutboundCall.within(ANSWER_MAX, hosts, environment)) {
             var response =
                     new HTTPResponse(call.send(request.getMethod().name(), url, HEADERS, body));
             byte[] received = call.body().readNBytes(BYTES_MAX + 1);

@@ -1,7 +1,7 @@
 package dev.hedgerow.automation;
 
 import dev.hedgerow.core.Core;
-import dev.hedgerow.egress.HttpCall;
+import dev.hedgerow.egress.OutboundCall;
 import dev.hedgerow.egress.Secrets;
 import dev.hedgerow.kernel.Failure;
 import dev.hedgerow.kernel.HedgerowException;
@@ -135,7 +135,7 @@ final class Delivery implements OperationType<Delivery.Request> {
                         "webhook-signature",
                         "v1," + signature);
         try (var call =
-                HttpCall.within(TIMEOUT, core.egress().webhookHosts(), core.environment())) {
+                OutboundCall.within(TIMEOUT, core.egress().webhookHosts(), core.environment())) {
             int status = call.send("POST", url, headers, body);
             if (status / 100 != 2) {
                 throw new IOException("the response has the status " + status);

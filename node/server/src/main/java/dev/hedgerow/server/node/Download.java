@@ -1,7 +1,7 @@
 package dev.hedgerow.server.node;
 
 import dev.hedgerow.egress.AllowedHosts;
-import dev.hedgerow.egress.HttpCall;
+import dev.hedgerow.egress.OutboundCall;
 import dev.hedgerow.kernel.ResourceAccount;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Downloads a file for a query. Each redirect is a new {@link HttpCall}, which checks its host. */
+/**
+ * Downloads a file for a query. Each redirect is a new {@link OutboundCall}, which checks its host.
+ */
 final class Download {
     private static final int REDIRECTS_MAX = 5;
 
@@ -26,7 +28,7 @@ final class Download {
             if (url.getHost() == null || url.getUserInfo() != null) {
                 throw new IOException("the URL needs a host, and cannot have a user");
             }
-            var call = new HttpCall(hosts, account);
+            var call = new OutboundCall(hosts, account);
             try {
                 int status = call.send("GET", url, Map.of(), new byte[0]);
                 if (status == 200) {

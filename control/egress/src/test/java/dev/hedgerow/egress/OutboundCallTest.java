@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The peer is a socket that sends given bytes. */
 @Timeout(60)
-final class HttpCallTest {
+final class OutboundCallTest {
     private static final String OK = "HTTP/1.1 200 OK\r\n";
     private static final String CHUNKED = OK + "Transfer-Encoding: chunked\r\n\r\n";
 
@@ -39,7 +39,7 @@ final class HttpCallTest {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CompletableFuture<List<String>> request = new CompletableFuture<>();
 
-    HttpCallTest() throws IOException {}
+    OutboundCallTest() throws IOException {}
 
     @AfterEach
     void close() throws IOException {
@@ -68,7 +68,7 @@ final class HttpCallTest {
 
     private String get(String first, String endless) throws IOException {
         serve(first, endless);
-        try (var call = new HttpCall(hosts, ResourceAccount.UNLIMITED)) {
+        try (var call = new OutboundCall(hosts, ResourceAccount.UNLIMITED)) {
             int status = call.send("GET", url, Map.of(), new byte[0]);
             return status + " " + new String(call.body().readAllBytes(), US_ASCII);
         }
@@ -150,7 +150,7 @@ final class HttpCallTest {
     @Test
     void closingDoesNotDrainAnEndlessBody() throws IOException {
         serve(CHUNKED, "1\r\na\r\n");
-        var call = new HttpCall(hosts, ResourceAccount.UNLIMITED);
+        var call = new OutboundCall(hosts, ResourceAccount.UNLIMITED);
         assertThat(call.send("GET", url, Map.of(), new byte[0])).isEqualTo(200);
         try (var body = call.body()) {
             assertThat(body.readNBytes(100_000)).hasSize(100_000);
@@ -159,7 +159,7 @@ final class HttpCallTest {
 
     @Test
     void timeoutEndsACallWhosePeerDoesNotRead() {
-        try (var call = HttpCall.within(Duration.ofMillis(100), hosts, Environment.system())) {
+        try (var call = OutboundCall.within(Duration.ofMillis(100), hosts, Environment.system())) {
             assertThatThrownBy(() -> call.send("POST", url, Map.of(), new byte[32 << 20]))
                     .hasMessageContaining("too slow");
         }
@@ -183,7 +183,7 @@ final class HttpCallTest {
                     }
                 };
         var peer = CompletableFuture.supplyAsync(this::acceptWithHalfAChunk, threads);
-        try (var call = new HttpCall(hosts, account)) {
+        try (var call = new OutboundCall(hosts, account)) {
             assertThat(call.send("GET", url, Map.of(), new byte[0])).isEqualTo(200);
             int before = waits.get();
             var _ =

@@ -22,9 +22,11 @@ import org.apache.hc.core5.http.ConnectionClosedException;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.MalformedChunkCodingException;
+import org.apache.hc.core5.http.NoHttpResponseException;
 import org.apache.hc.core5.http.TruncatedChunkException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParserFactory;
 import org.apache.hc.core5.http.impl.io.SocketHolder;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
@@ -39,12 +41,16 @@ import org.apache.hc.core5.http.message.MessageSupport;
  * decompression or logging. No error quotes the URL or the response. One thread uses a call, and
  * any thread can close it.
  */
-public final class HttpCall implements Closeable {
+public final class OutboundCall implements Closeable {
     private static final int CONNECT_MILLIS = 5_000;
     private static final int POLL_MILLIS = 200;
 
     /** The most bytes in a row that are not body: heads, chunk extensions and trailers. */
     private static final int FRAMING_MAX = 64 << 10;
+
+    /** {@link #FRAMING_MAX} replaces the library's limits, which reject a long signed URL. */
+    private static final Http1Config PARSING =
+            Http1Config.custom().setMaxLineLength(-1).setMaxHeaderCount(-1).build();
 
     private final AllowedHosts hosts;
     private final ResourceAccount account;
@@ -58,14 +64,15 @@ public final class HttpCall implements Closeable {
      * Creates a call for a query. While the call waits, the query releases its slot, and the
      * account's checkpoints enforce its deadline.
      */
-    public HttpCall(AllowedHosts hosts, ResourceAccount account) {
+    public OutboundCall(AllowedHosts hosts, ResourceAccount account) {
         this.hosts = hosts;
         this.account = account;
     }
 
     /** Creates a call that fails if it has not ended after the timeout. */
-    public static HttpCall within(Duration timeout, AllowedHosts hosts, Environment environment) {
-        var call = new HttpCall(hosts, ResourceAccount.UNLIMITED);
+    public static OutboundCall within(
+            Duration timeout, AllowedHosts hosts, Environment environment) {
+        var call = new OutboundCall(hosts, ResourceAccount.UNLIMITED);
         // A read timeout would not limit a peer that reads or sends one byte at a time.
         var _ =
                 environment
@@ -94,9 +101,6 @@ public final class HttpCall implements Closeable {
             var _ = offCpu(() -> transmit(url, request));
             do {
                 response = connection.receiveResponseHeader();
-                if (response == null) {
-                    throw new ConnectionClosedException();
-                }
             } while (response.getCode() < 200);
             return response.getCode();
         });
@@ -212,7 +216,7 @@ public final class HttpCall implements Closeable {
     private int explained(Step step) throws IOException {
         try {
             return step.run();
-        } catch (ConnectionClosedException | TruncatedChunkException _) {
+        } catch (NoHttpResponseException | ConnectionClosedException | TruncatedChunkException _) {
             throw new EOFException("the connection ended before the response was complete");
         } catch (HttpException | MalformedChunkCodingException | IllegalArgumentException _) {
             throw new IOException("the response is not HTTP");
@@ -259,14 +263,21 @@ public final class HttpCall implements Closeable {
 
         @Override
         public void close() {
-            HttpCall.this.close();
+            OutboundCall.this.close();
         }
     }
 
     /** The library's connection, which reads through {@link #receive}. */
     private final class Connection extends DefaultBHttpClientConnection {
         Connection() {
-            super(Http1Config.DEFAULT);
+            super(
+                    PARSING,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    new DefaultHttpResponseParserFactory(PARSING));
         }
 
         void open(Socket connected) throws IOException {
